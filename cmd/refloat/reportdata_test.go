@@ -107,3 +107,13 @@ func TestFactsAreEscapedAndLimited(t *testing.T) {
 	wantShown(t, shown, "text html markdown junit", "401 more", "!\x1b", "!\u202e", "!"+strings.Repeat("y", 81))
 	wantShown(t, shown, "html junit", "!<script>")
 }
+
+func TestReportDropsAnOutdatedBackup(t *testing.T) {
+	for name, status := range map[string]*v1beta1.DataRecord{"withdrawn": nil, "replaced": {Summary: "no data was restored"}} {
+		run := &v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{Data: status}}
+		got := report.Build(run, &report.Report{Data: dataThatLost(nil)}).Data
+		if (got == nil) != (status == nil) || got != nil && (got.Summary != status.Summary || len(got.Backups) > 0) {
+			t.Errorf("%s: the report has %+v", name, got)
+		}
+	}
+}

@@ -1420,7 +1420,7 @@ spec:
                             leftover:
                               description: |-
                                 Leftover is the ID of an external resource that an earlier cluster left, as in
-                                status.previous.drain.left of a run. It no longer blocks a rebuild or a drill.
+                                status.deletion.drain.left of a run. It no longer blocks a rebuild or a drill.
                               maxLength: 512
                               minLength: 1
                               type: string

@@ -605,38 +605,6 @@ spec:
                 maxItems: 48
                 type: array
                 x-kubernetes-list-type: atomic
-              checks:
-                description: Checks are the results of spec.verify.checks of the plan.
-                items:
-                  description: CheckResult is the record of a check.
-                  properties:
-                    message:
-                      description: Message says what answered, or why the check failed.
-                      maxLength: 1024
-                      type: string
-                    name:
-                      description: Name of the check.
-                      maxLength: 40
-                      type: string
-                    outcome:
-                      description: Outcome is Passed, Failed or NotProvable.
-                      enum:
-                      - Passed
-                      - Failed
-                      - NotProvable
-                      type: string
-                    took:
-                      description: Took is how long the check ran.
-                      type: string
-                  required:
-                  - message
-                  - name
-                  - outcome
-                  - took
-                  type: object
-                maxItems: 16
-                type: array
-                x-kubernetes-list-type: atomic
               compromised:
                 description: Compromised is the cluster that the run isolates and
                   replaces, but does not delete.
@@ -730,96 +698,18 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               data:
-                description: Data has the last backup that the run took, and later
-                  what it restored.
+                description: Data summarizes the last backup that the run took, and
+                  later what it restored. The report lists each backup.
                 properties:
-                  backups:
-                    description: Backups that the run took or chose to restore.
-                    items:
-                      description: DataBackup is one backup of one tool.
-                      properties:
-                        expires:
-                          description: Expires is when the tool deletes the backup.
-                          format: date-time
-                          type: string
-                        loss:
-                          description: Loss is the time whose writes are missing from
-                            these volumes after the restore.
-                          type: string
-                        name:
-                          description: Name of the backup. It is empty if the tool
-                            restored its newest data without naming it.
-                          type: string
-                        saved:
-                          description: Saved is JSON with what the next cluster needs
-                            to find the data, such as the handles of snapshots.
-                          maxLength: 262144
-                          type: string
-                        source:
-                          description: Source is the object of the repository that
-                            configures the backup, such as a Velero Schedule.
-                          type: string
-                        time:
-                          description: Time is when the backup started. It does not
-                            contain later writes.
-                          format: date-time
-                          type: string
-                        volumes:
-                          description: Volumes are the claims, or the database, as
-                            NAMESPACE/NAME.
-                          items:
-                            type: string
-                          maxItems: 1024
-                          type: array
-                          x-kubernetes-list-type: atomic
-                      required:
-                      - source
-                      - volumes
-                      type: object
-                    maxItems: 1024
-                    type: array
-                    x-kubernetes-list-type: atomic
                   loss:
                     description: |-
                       Loss is the measured recovery point: the largest loss of all restored backups. It is not set if one of
                       them is unknown.
                     type: string
-                  proofs:
-                    description: Proofs are what Jobs of the repository printed about
-                      the data.
-                    items:
-                      description: DataProof has the facts that a Job of the repository
-                        printed about the data.
-                      properties:
-                        after:
-                          additionalProperties:
-                            type: string
-                          description: After are the facts after the restore.
-                          type: object
-                        before:
-                          additionalProperties:
-                            type: string
-                          description: Before are the facts before the last backup.
-                          type: object
-                        name:
-                          description: Name is NAMESPACE/NAME of the CronJob.
-                          type: string
-                      required:
-                      - name
-                      type: object
-                    maxItems: 32
-                    type: array
-                    x-kubernetes-list-type: atomic
                   restored:
                     description: Restored is true if the new cluster has the data
-                      of Backups.
+                      of the backups.
                     type: boolean
-                  stoppedAt:
-                    description: |-
-                      StoppedAt is when writes to the data stopped: before the last backup, at the start of the outage, or
-                      else at the start of the run.
-                    format: date-time
-                    type: string
                   summary:
                     description: Summary says in one sentence what was done, and what
                       was not checked.
@@ -827,6 +717,121 @@ spec:
                     type: string
                 required:
                 - summary
+                type: object
+              deletion:
+                description: Deletion is about the previous cluster. In a drill, which
+                  has none, it is about the target.
+                properties:
+                  drain:
+                    description: Drain is the record of the drain before the deletion.
+                    properties:
+                      backedUp:
+                        description: BackedUp is true when the last backup is complete,
+                          or none is needed. Nothing is released before.
+                        type: boolean
+                      finishedAt:
+                        description: FinishedAt is when the drain ended.
+                        format: date-time
+                        type: string
+                      found:
+                        description: |-
+                          Found is the number of external resources when the drain started: load balancers, volumes,
+                          DNS names, machines, cloud resources and clusters.
+                        format: int32
+                        type: integer
+                      left:
+                        description: Left lists the first leftovers.
+                        items:
+                          description: Leftover is an external resource that may remain
+                            after its cluster is deleted.
+                          properties:
+                            id:
+                              description: ID of the resource outside of the cluster,
+                                such as an IP address or a volume handle.
+                              maxLength: 512
+                              type: string
+                            kept:
+                              description: Kept is true if the resource stays on purpose,
+                                by the policy of its object.
+                              type: boolean
+                            kind:
+                              description: Kind is LoadBalancer, Volume, DNSName,
+                                Machine, Device, CloudResource or Cluster.
+                              type: string
+                            object:
+                              description: Object in the cluster that the resource
+                                belongs to.
+                              maxLength: 512
+                              type: string
+                            why:
+                              description: Why the resource may be left over.
+                              maxLength: 256
+                              type: string
+                          required:
+                          - id
+                          - kind
+                          - object
+                          type: object
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      leftCount:
+                        description: LeftCount is the number of external resources
+                          that may be left over.
+                        format: int32
+                        type: integer
+                      message:
+                        description: Message describes the outcome.
+                        maxLength: 4096
+                        type: string
+                      newest:
+                        description: |-
+                          Newest is the creation time of the newest object to drain, by the clock of the cluster.
+                          Refloat ignores objects that are created later.
+                        format: date-time
+                        type: string
+                      outcome:
+                        description: Outcome is how the drain ended.
+                        enum:
+                        - NothingToDo
+                        - Drained
+                        - TimedOut
+                        - Unreachable
+                        - Skipped
+                        type: string
+                      paused:
+                        description: Paused is how long the run has waited for Refloat
+                          since StartedAt. It extends the time limit.
+                        type: string
+                      resumedAt:
+                        description: ResumedAt is when Refloat restarted Flux and
+                          Argo CD because the cluster was not deleted.
+                        format: date-time
+                        type: string
+                      startedAt:
+                        description: StartedAt is recorded before Refloat changes
+                          the first object.
+                        format: date-time
+                        type: string
+                    required:
+                    - startedAt
+                    type: object
+                  objects:
+                    description: |-
+                      Objects names the objects on the management cluster that are deleted with the cluster, and why
+                      they belong to the plan.
+                    items:
+                      maxLength: 400
+                      type: string
+                    maxItems: 24
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  requestedAt:
+                    description: |-
+                      RequestedAt is recorded before Refloat sends the deletion of the Cluster. It is removed if the run fails
+                      before the deletion takes effect.
+                    format: date-time
+                    type: string
                 type: object
               downSince:
                 description: DownSince is the first failed probe of the outage that
@@ -1057,7 +1062,8 @@ spec:
                   the previous cluster.
                 properties:
                   at:
-                    description: At is when the cluster was read.
+                    description: At is when the cluster was read, or when a repeated
+                      check ended.
                     format: date-time
                     type: string
                   fields:
@@ -1070,12 +1076,6 @@ spec:
                       Going is true if that did not matter because the Cluster was already being deleted. If it
                       still exists later, Refloat checks it again.
                     type: boolean
-                  lookedAt:
-                    description: |-
-                      LookedAt is when Refloat last tried to read the cluster before the deletion, successfully or
-                      not. It is set only if the check of the preflight was repeated.
-                    format: date-time
-                    type: string
                   objects:
                     description: Objects is the number of objects that a deletion
                       loses.
@@ -1470,115 +1470,6 @@ spec:
                       of a cluster whose successor must get another.
                     maxLength: 64
                     type: string
-                  deleteRequestedAt:
-                    description: DeleteRequestedAt is recorded before Refloat sends
-                      the deletion of the Cluster.
-                    format: date-time
-                    type: string
-                  deletes:
-                    description: |-
-                      Deletes names the objects on the management cluster that are deleted with the cluster, and why
-                      they belong to the plan.
-                    items:
-                      maxLength: 400
-                      type: string
-                    maxItems: 24
-                    type: array
-                    x-kubernetes-list-type: atomic
-                  drain:
-                    description: Drain is the record of the drain before the deletion.
-                    properties:
-                      backedUp:
-                        description: BackedUp is true when the last backup is complete,
-                          or none is needed. Nothing is released before.
-                        type: boolean
-                      finishedAt:
-                        description: FinishedAt is when the drain ended.
-                        format: date-time
-                        type: string
-                      found:
-                        description: |-
-                          Found is the number of external resources when the drain started: load balancers, volumes,
-                          DNS names, machines, cloud resources and clusters.
-                        format: int32
-                        type: integer
-                      left:
-                        description: Left lists the first leftovers.
-                        items:
-                          description: Leftover is an external resource that may remain
-                            after its cluster is deleted.
-                          properties:
-                            id:
-                              description: ID of the resource outside of the cluster,
-                                such as an IP address or a volume handle.
-                              maxLength: 512
-                              type: string
-                            kept:
-                              description: Kept is true if the resource stays on purpose,
-                                by the policy of its object.
-                              type: boolean
-                            kind:
-                              description: Kind is LoadBalancer, Volume, DNSName,
-                                Machine, Device, CloudResource or Cluster.
-                              type: string
-                            object:
-                              description: Object in the cluster that the resource
-                                belongs to.
-                              maxLength: 512
-                              type: string
-                            why:
-                              description: Why the resource may be left over.
-                              maxLength: 256
-                              type: string
-                          required:
-                          - id
-                          - kind
-                          - object
-                          type: object
-                        maxItems: 64
-                        type: array
-                        x-kubernetes-list-type: atomic
-                      leftCount:
-                        description: LeftCount is the number of external resources
-                          that may be left over.
-                        format: int32
-                        type: integer
-                      message:
-                        description: Message describes the outcome.
-                        maxLength: 4096
-                        type: string
-                      newest:
-                        description: |-
-                          Newest is the creation time of the newest object to drain, by the clock of the cluster.
-                          Refloat ignores objects that are created later.
-                        format: date-time
-                        type: string
-                      outcome:
-                        description: Outcome is how the drain ended.
-                        enum:
-                        - NothingToDo
-                        - Drained
-                        - TimedOut
-                        - Unreachable
-                        - Skipped
-                        type: string
-                      paused:
-                        description: Paused is how long the run has waited for Refloat
-                          since StartedAt. It extends the time limit.
-                        type: string
-                      resumedAt:
-                        description: ResumedAt is when Refloat restarted Flux and
-                          Argo CD because the cluster was not deleted.
-                        format: date-time
-                        type: string
-                      startedAt:
-                        description: StartedAt is recorded before Refloat changes
-                          the first object.
-                        format: date-time
-                        type: string
-                    required:
-                    - startedAt
-                    type: object
                   kubeSystemUID:
                     description: |-
                       KubeSystemUID is the UID of the kube-system namespace in the cluster. It identifies the
@@ -1588,11 +1479,6 @@ spec:
                     description: Name of the Cluster object in the namespace of the
                       run.
                     maxLength: 253
-                    type: string
-                  recalledAt:
-                    description: RecalledAt is when Refloat cancelled a recorded deletion
-                      before it was sent.
-                    format: date-time
                     type: string
                   simulated:
                     description: Simulated is true if the cluster runs no containers.
@@ -1640,22 +1526,11 @@ spec:
                   with switch hooks, it ends with the phase Switch.
                 format: date-time
                 type: string
-              reportRef:
-                description: ReportRef names the ConfigMap with the report, in the
-                  namespace of the run.
-                properties:
-                  bytes:
-                    description: Bytes is the size of the final report.
-                    format: int64
-                    type: integer
-                  name:
-                    description: Name of the ConfigMap.
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                required:
-                - name
-                type: object
+              reportBytes:
+                description: ReportBytes is the size of the final report, which is
+                  in the ConfigMap NAME-report. It is not set without one.
+                format: int64
+                type: integer
               retried:
                 description: Retried is the failed run that this run continues.
                 properties:
@@ -1689,115 +1564,6 @@ spec:
                       of a cluster whose successor must get another.
                     maxLength: 64
                     type: string
-                  deleteRequestedAt:
-                    description: DeleteRequestedAt is recorded before Refloat sends
-                      the deletion of the Cluster.
-                    format: date-time
-                    type: string
-                  deletes:
-                    description: |-
-                      Deletes names the objects on the management cluster that are deleted with the cluster, and why
-                      they belong to the plan.
-                    items:
-                      maxLength: 400
-                      type: string
-                    maxItems: 24
-                    type: array
-                    x-kubernetes-list-type: atomic
-                  drain:
-                    description: Drain is the record of the drain before the deletion.
-                    properties:
-                      backedUp:
-                        description: BackedUp is true when the last backup is complete,
-                          or none is needed. Nothing is released before.
-                        type: boolean
-                      finishedAt:
-                        description: FinishedAt is when the drain ended.
-                        format: date-time
-                        type: string
-                      found:
-                        description: |-
-                          Found is the number of external resources when the drain started: load balancers, volumes,
-                          DNS names, machines, cloud resources and clusters.
-                        format: int32
-                        type: integer
-                      left:
-                        description: Left lists the first leftovers.
-                        items:
-                          description: Leftover is an external resource that may remain
-                            after its cluster is deleted.
-                          properties:
-                            id:
-                              description: ID of the resource outside of the cluster,
-                                such as an IP address or a volume handle.
-                              maxLength: 512
-                              type: string
-                            kept:
-                              description: Kept is true if the resource stays on purpose,
-                                by the policy of its object.
-                              type: boolean
-                            kind:
-                              description: Kind is LoadBalancer, Volume, DNSName,
-                                Machine, Device, CloudResource or Cluster.
-                              type: string
-                            object:
-                              description: Object in the cluster that the resource
-                                belongs to.
-                              maxLength: 512
-                              type: string
-                            why:
-                              description: Why the resource may be left over.
-                              maxLength: 256
-                              type: string
-                          required:
-                          - id
-                          - kind
-                          - object
-                          type: object
-                        maxItems: 64
-                        type: array
-                        x-kubernetes-list-type: atomic
-                      leftCount:
-                        description: LeftCount is the number of external resources
-                          that may be left over.
-                        format: int32
-                        type: integer
-                      message:
-                        description: Message describes the outcome.
-                        maxLength: 4096
-                        type: string
-                      newest:
-                        description: |-
-                          Newest is the creation time of the newest object to drain, by the clock of the cluster.
-                          Refloat ignores objects that are created later.
-                        format: date-time
-                        type: string
-                      outcome:
-                        description: Outcome is how the drain ended.
-                        enum:
-                        - NothingToDo
-                        - Drained
-                        - TimedOut
-                        - Unreachable
-                        - Skipped
-                        type: string
-                      paused:
-                        description: Paused is how long the run has waited for Refloat
-                          since StartedAt. It extends the time limit.
-                        type: string
-                      resumedAt:
-                        description: ResumedAt is when Refloat restarted Flux and
-                          Argo CD because the cluster was not deleted.
-                        format: date-time
-                        type: string
-                      startedAt:
-                        description: StartedAt is recorded before Refloat changes
-                          the first object.
-                        format: date-time
-                        type: string
-                    required:
-                    - startedAt
-                    type: object
                   kubeSystemUID:
                     description: |-
                       KubeSystemUID is the UID of the kube-system namespace in the cluster. It identifies the
@@ -1807,11 +1573,6 @@ spec:
                     description: Name of the Cluster object in the namespace of the
                       run.
                     maxLength: 253
-                    type: string
-                  recalledAt:
-                    description: RecalledAt is when Refloat cancelled a recorded deletion
-                      before it was sent.
-                    format: date-time
                     type: string
                   simulated:
                     description: Simulated is true if the cluster runs no containers.
@@ -1824,37 +1585,16 @@ spec:
                 type: object
               verification:
                 description: Verification is the summary of the comparison with the
-                  rendering.
+                  rendering. The report has the details.
                 properties:
-                  changed:
-                    description: Changed is the number of objects that differ from
-                      the rendering, or could not be compared.
-                    format: int32
-                    type: integer
-                  extra:
-                    description: Extra is the number of objects that are not rendered,
-                      expected, derived or created by Kubernetes.
-                    format: int32
-                    type: integer
                   matched:
                     description: Matched is the number of objects that exist with
                       all rendered fields.
                     format: int32
                     type: integer
-                  missing:
-                    description: Missing is the number of rendered objects that do
-                      not exist.
-                    format: int32
-                    type: integer
                   notProvable:
                     description: NotProvable is the number of objects whose health
                       cannot be shown, for example on simulated nodes.
-                    format: int32
-                    type: integer
-                  notReported:
-                    description: |-
-                      NotReported is the number of objects whose status no controller has written. Their health is
-                      not proven. The report lists them.
                     format: int32
                     type: integer
                   rendered:
@@ -1866,21 +1606,8 @@ spec:
                       by a rule in the repository.
                     format: int32
                     type: integer
-                  unprovenHandover:
-                    description: UnprovenHandover says why Flux or Argo CD could not
-                      confirm the commit, for example because it cannot reach Git.
-                    maxLength: 1024
-                    type: string
-                  weak:
-                    description: Weak is the number of objects that were compared
-                      only by their rendered fields.
-                    format: int32
-                    type: integer
                 required:
-                - changed
-                - extra
                 - matched
-                - missing
                 - notProvable
                 - rendered
                 type: object
