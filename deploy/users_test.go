@@ -187,11 +187,11 @@ func runBy(user string, change func(*v1beta1.RecoveryRunSpec)) *v1beta1.Recovery
 func (u *users) names() {
 	approval := func(by string) client.Object {
 		return &v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "yes"}, Spec: v1beta1.RunApprovalSpec{
-			RunRef: v1beta1.RunReference{Name: "run"}, Digest: "sha256:0", TargetUID: "uid", ApprovedBy: by,
+			RunRef: v1beta1.RunReference{Name: "run"}, Digest: "sha256:0", ApprovedBy: by,
 		}}
 	}
 	ofSchedule := func(s *v1beta1.RecoveryRunSpec) {
-		s.Schedule = &v1beta1.ScheduledTime{Name: "nightly", UID: "uid", ChangedBy: "anna", Nominal: "2026-12-01T20:00", Due: metav1.NowMicro()}
+		s.Schedule = &v1beta1.ScheduledTime{Name: "nightly", UID: "uid", Authors: []string{"anna"}, Nominal: "2026-12-01T20:00", Due: metav1.NowMicro()}
 	}
 	const scheduler = "system:serviceaccount:" + deploy.Namespace + ":" + deploy.Scheduler
 	u.tries("otto", runBy("anna", nil), "must be the user who creates the run, otto")

@@ -59,13 +59,15 @@ func objective(r *v1beta1.RecoveryRun) {
 }
 
 func asks(r *v1beta1.RecoveryRun) {
-	r.Status.Approval = &v1beta1.ApprovalRecord{Digest: "a", RequestedAt: *ago(time.Minute)}
+	r.Status.Approval = &v1beta1.ApprovalRecord{Digest: "a"}
+	r.Status.Phases = []v1beta1.PhaseRecord{{Name: v1beta1.PhaseApproval, StartedAt: *ago(time.Minute)}}
 }
 
 func approved(r *v1beta1.RecoveryRun) { r.Status.Approval.ApprovedAt = ago(0) }
 
 func unfenced(r *v1beta1.RecoveryRun) {
-	r.Status.Failover = &v1beta1.FailoverRecord{Fence: v1beta1.FenceStarted, Waiver: &v1beta1.FenceWaiver{Digest: "b", RequestedAt: *ago(0)}}
+	r.Status.Failover = &v1beta1.FailoverRecord{Fence: v1beta1.FenceStarted, WaiverDigest: "b"}
+	r.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionFenced, LastTransitionTime: metav1.NewTime(now)}}
 }
 
 func tooSlow(r *v1beta1.RecoveryRun) {
@@ -199,7 +201,7 @@ func TestSeverity(t *testing.T) {
 func TestFailedRunOfAPolicy(t *testing.T) {
 	o := run(failed("TimedOut"), func(r *v1beta1.RecoveryRun) {
 		r.UID, r.Spec.Proposal = "requested", &v1beta1.Proposal{}
-		r.Spec.Proposal.PolicyRef.Name = "watch"
+		r.Spec.Proposal.Name = "watch"
 	})
 	o.Runs = append(o.Runs, run(failed("TimedOut")).Runs[0], run(asks, readyIn(time.Hour)).Runs[0])
 	events, _ := find(t, v1beta1.NotifierSpec{}, o, now)

@@ -18,9 +18,9 @@ func TestBadCommitIsAnnounced(t *testing.T) {
 		plans[i].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRecoverable, Status: status, Message: "payments.yaml is missing", LastTransitionTime: metav1.NewTime(at)}}
 	}
 	runs := make([]v1beta1.RecoveryRun, 2)
-	for i, skipped := range []*v1beta1.SkippedCommit{nil, {Commit: "0123456789ab", Author: "Ada", Message: "payments.yaml is missing"}} {
-		runs[i].Status.Pinned = &v1beta1.PinnedInputs{Point: &v1beta1.PinnedPoint{Verified: true}, Skipped: skipped}
-		recovery.RecordPointUsed(&runs[i], at)
+	for i, skipped := range []*v1beta1.SkippedCommit{nil, recovery.Skip("0123456789ab", "Ada", "payments.yaml is missing")} {
+		runs[i].Status.Pinned = &v1beta1.PinnedInputs{}
+		recovery.RecordPointUsed(&runs[i], recovery.PointUse{Verified: true, Skipped: skipped}, at)
 	}
 	events, _, err := Find(&v1beta1.Notifier{}, Objects{Plans: plans, Runs: runs}, at)
 	if err != nil || len(events) != 2 {

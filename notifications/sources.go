@@ -109,9 +109,9 @@ func OfRun(run *v1beta1.RecoveryRun, now time.Time) []Event {
 		return append(ofFallback(run), ofResult(run)...)
 	}
 	events := ofFallback(run)
-	if asked := recovery.AwaitedApproval(run); asked != nil {
-		e := about(run, v1beta1.EventApprovalWaiting, Open, asked.RequestedAt.Time, "waits for approval")
-		e.ID = idOf(e.Type, run.UID, asked.Digest) // a failover can ask twice
+	if digest := recovery.AwaitedDigest(run); digest != "" {
+		e := about(run, v1beta1.EventApprovalWaiting, Open, recovery.AskedAt(run), "waits for approval")
+		e.ID = idOf(e.Type, run.UID, digest) // a failover can ask twice
 		if recovery.AskedUnfenced(run) {
 			e.Message += " The old cluster could not be fenced and may still run."
 		} else {
@@ -211,7 +211,7 @@ func about(run *v1beta1.RecoveryRun, kind v1beta1.EventType, state State, at tim
 		e.Schedule = by.Name
 	}
 	if by := run.Spec.Proposal; by != nil {
-		e.Policy = by.PolicyRef.Name
+		e.Policy = by.Name
 	}
 	return e
 }

@@ -52,17 +52,17 @@ func FailedCommitOf(run *v1beta1.RecoveryRun, at time.Time) *v1beta1.FailedCommi
 	return failed
 }
 
-// FallbackDue returns the commit of a finished run if its schedule or its policy is to start another one from a
-// recovery point; otherwise nil. That run has no fallback of its own, so there is only one repetition.
-func FallbackDue(run *v1beta1.RecoveryRun) *v1beta1.SkippedCommit {
+// FallbackCause returns why the schedule or the policy of a finished run is to start another one from a recovery
+// point; empty if it is not. That run has no fallback of its own, so there is only one repetition.
+func FallbackCause(run *v1beta1.RecoveryRun) string {
 	pinned, failure, why := run.Status.Pinned, run.Status.Failure, notUp(run)
 	if pinned == nil || !pinned.HasFallback || failure == nil || why == "" {
-		return nil
+		return ""
 	}
 	if failure.Phase != v1beta1.PhaseWaves && failure.Phase != v1beta1.PhaseVerify {
-		return nil
+		return ""
 	}
-	return &v1beta1.SkippedCommit{Commit: pinned.Commit, Author: pinned.Author, Message: text.Shorten(why, MaxWaiting)}
+	return Skip(pinned.Commit, pinned.Author, why).Message
 }
 
 // notUp returns why the commit of a run does not come up; empty if the run proves nothing. A

@@ -52,7 +52,7 @@ func FenceRecord(run *v1beta1.RecoveryRun) *v1beta1.CallRecord {
 // Waived reports whether a user let the run continue although the fence hook had not answered.
 func Waived(run *v1beta1.RecoveryRun) bool {
 	f, record := run.Status.Failover, FenceRecord(run)
-	approved := f != nil && f.Waiver != nil && f.Fence != v1beta1.FenceStarted
+	approved := f != nil && f.WaiverDigest != "" && f.Fence != v1beta1.FenceStarted
 	return approved && record != nil && record.Outcome != v1beta1.CallDone
 }
 

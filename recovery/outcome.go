@@ -146,7 +146,7 @@ func LastDrill(plan *v1beta1.RecoveryPlan) *v1beta1.LastRun {
 func RecordPlanReady(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun, now time.Time) {
 	pinned := run.Status.Pinned
 	if pinned == nil || pinned.PlanGeneration != plan.Generation ||
-		run.Status.Failover != nil || run.Spec.Point != nil || pinned.Point != nil {
+		run.Status.Failover != nil || run.Spec.Point != nil || pinned.Point != "" {
 		return // the run says nothing about the plan in its current version
 	}
 	ready := metav1.Condition{

@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // MayFallBack reports whether a run may use a recovery point instead of a commit that does not work. A user
@@ -34,41 +35,46 @@ func UsePoint(now, then v1beta1.RecoveryPlanSpec) v1beta1.RecoveryPlanSpec {
 	return plan
 }
 
-// PointNote says which recovery point a run uses, and why; empty if it uses none.
-func PointNote(pinned *v1beta1.PinnedInputs) string {
-	if pinned == nil || pinned.Point == nil {
-		return ""
-	}
-	note := fmt.Sprintf("the run uses recovery point %s with commit %.12s", pinned.Point.Name, pinned.Point.Commit)
-	if !pinned.Point.Verified {
-		note += ", which was never verified"
-	}
-	if since := pinned.CompromisedSince; since != nil {
-		return note + ", because nothing is trusted since " + since.UTC().Format(time.RFC3339)
-	}
-	if pinned.Skipped != nil {
-		note += ", because " + WhySkipped(pinned.Skipped)
-	}
-	return note
+// PointUse describes the recovery point of a run.
+type PointUse struct {
+	Commit   string
+	Verified bool
+	// Skipped is the commit that the point replaces; nil if a user asked for the point.
+	Skipped *v1beta1.SkippedCommit
 }
 
-// WhySkipped names the commit that a run could not use, with its author and the error.
-func WhySkipped(s *v1beta1.SkippedCommit) string {
-	if s.Commit == "" {
-		return "the current commit cannot be fetched: " + s.Message
+// PointNote says which recovery point a run uses, and why; empty if it uses none.
+func PointNote(run *v1beta1.RecoveryRun) string {
+	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFromPoint); c != nil {
+		return c.Message
 	}
-	return fmt.Sprintf("commit %.12s by %s cannot be used: %s", s.Commit, s.Author, s.Message)
+	return ""
+}
+
+// Skip describes a commit that a run cannot use. commit is empty if it could not be fetched.
+func Skip(commit, author, why string) *v1beta1.SkippedCommit {
+	message := fmt.Sprintf("commit %.12s by %s cannot be used: %s", commit, author, why)
+	if commit == "" {
+		message = "the current commit cannot be fetched: " + why
+	}
+	return &v1beta1.SkippedCommit{Commit: commit, Message: text.Shorten(message, MaxWaiting)}
 }
 
 // RecordPointUsed sets the condition of a run that uses a recovery point.
-func RecordPointUsed(run *v1beta1.RecoveryRun, now time.Time) {
-	reason := v1beta1.ReasonPointRequested
-	if run.Status.Pinned.Skipped != nil {
+func RecordPointUsed(run *v1beta1.RecoveryRun, use PointUse, now time.Time) {
+	pinned, reason := run.Status.Pinned, v1beta1.ReasonPointRequested
+	note := fmt.Sprintf("the run uses recovery point %s with commit %.12s", pinned.Point, use.Commit)
+	if !use.Verified {
+		note += ", which was never verified"
+	}
+	switch {
+	case pinned.CompromisedSince != nil:
+		note += ", because nothing is trusted since " + pinned.CompromisedSince.UTC().Format(time.RFC3339)
+	case use.Skipped != nil:
 		reason = v1beta1.ReasonFellBack
+		note += ", because " + use.Skipped.Message
 	}
-	if note := PointNote(run.Status.Pinned); note != "" {
-		SetCondition(run, now, v1beta1.ConditionFromPoint, metav1.ConditionTrue, reason, note)
-	}
+	SetCondition(run, now, v1beta1.ConditionFromPoint, metav1.ConditionTrue, reason, note)
 }
 
 // NeedsPoint reports whether a run has yet to store a recovery point. The drill of an old point stores none,
@@ -78,7 +84,7 @@ func NeedsPoint(run *v1beta1.RecoveryRun) bool {
 	if s.RecoveredAt == nil || meta.FindStatusCondition(s.Conditions, v1beta1.ConditionPointStored) != nil {
 		return false
 	}
-	return run.Spec.Operation != v1beta1.OperationDrill || s.Pinned.Point == nil
+	return run.Spec.Operation != v1beta1.OperationDrill || s.Pinned.Point == ""
 }
 
 // RecordPoint records the name of the stored point, or the error. The run succeeds either way: its cluster

@@ -42,7 +42,7 @@ func TestNeedsPoint(t *testing.T) {
 			run.Status.RecoveredAt = Micro(time.Now())
 		}
 		if test.fromAPoint {
-			run.Status.Pinned.Point = &v1beta1.PinnedPoint{}
+			run.Status.Pinned.Point = "old"
 		}
 		if got := NeedsPoint(run); got != test.want {
 			t.Errorf("%+v: got %t", test, got)

@@ -100,7 +100,7 @@ func RecordAdvance(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	}
 	following := next(run, name)
 	if following == v1beta1.PhaseApproval {
-		run.Status.Approval = &v1beta1.ApprovalRecord{Digest: ApprovalDigest(run), TargetUID: OutgoingTarget(run).UID, RequestedAt: *Micro(now)}
+		run.Status.Approval = &v1beta1.ApprovalRecord{Digest: ApprovalDigest(run)}
 	}
 	if following != "" {
 		enter(run, following, now)
@@ -113,7 +113,7 @@ func recordFenced(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	if f == nil || f.Fence != v1beta1.FenceStarted {
 		return
 	}
-	f.Fence, f.Waiver = v1beta1.FenceDone, nil
+	f.Fence, f.WaiverDigest = v1beta1.FenceDone, ""
 	if f.FromIdle || run.Status.Previous == nil && FenceCall(run) == nil {
 		f.Fence = v1beta1.FenceNothing
 	}
@@ -199,10 +199,9 @@ func RecordFinish(run *v1beta1.RecoveryRun, at time.Time) {
 	for i := range s.Conditions {
 		s.Conditions[i].ObservedGeneration = run.Generation // cancelling raises it
 	}
-	s.Outcome = OutcomeOf(run)
 	defer func() {
-		if s.Outcome != "" {
-			setPhase(run, string(s.Outcome))
+		if outcome := OutcomeOf(run); outcome != "" {
+			setPhase(run, string(outcome))
 		}
 	}()
 	if s.Failure != nil {

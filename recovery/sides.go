@@ -2,6 +2,9 @@ package recovery
 
 import (
 	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
@@ -100,21 +103,31 @@ func LeftOpen(run *v1beta1.RecoveryRun) string {
 // AskedUnfenced reports whether the run waits for a user to let it continue without a fence.
 func AskedUnfenced(run *v1beta1.RecoveryRun) bool {
 	f := run.Status.Failover
-	return f != nil && f.Fence == v1beta1.FenceStarted && f.Waiver != nil
+	return f != nil && f.Fence == v1beta1.FenceStarted && f.WaiverDigest != ""
 }
 
-// AwaitedApproval returns the approval that a run waits for; nil if it waits for none.
-func AwaitedApproval(run *v1beta1.RecoveryRun) *v1beta1.ApprovalRecord {
+// AwaitedDigest returns the digest of the approval that a run waits for; empty if it waits for none.
+func AwaitedDigest(run *v1beta1.RecoveryRun) string {
 	switch asked := run.Status.Approval; {
 	case run.Status.FinishedAt != nil || run.Status.Failure != nil:
-		return nil
+		return ""
 	case AskedUnfenced(run):
-		waiver := run.Status.Failover.Waiver
-		return &v1beta1.ApprovalRecord{Digest: waiver.Digest, TargetUID: OutgoingTarget(run).UID, RequestedAt: waiver.RequestedAt}
+		return run.Status.Failover.WaiverDigest
 	case asked != nil && asked.ApprovedAt == nil:
-		return asked
+		return asked.Digest
 	}
-	return nil
+	return ""
+}
+
+// AskedAt returns when a run began to wait for that approval.
+func AskedAt(run *v1beta1.RecoveryRun) time.Time {
+	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFenced); c != nil {
+		return c.LastTransitionTime.Time
+	}
+	if phase := Current(run); phase != nil {
+		return phase.StartedAt.Time
+	}
+	return run.CreationTimestamp.Time
 }
 
 // OutgoingTarget returns what an approval is for: the cluster that the run deletes, or the run itself

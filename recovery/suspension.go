@@ -9,7 +9,7 @@ import (
 
 // SuspensionFor returns the suspension of GitOps for a run that uses a recovery point; nil if it needs none. head
 // returns the commit that the plan refers to now, or an empty string if that is unknown.
-func SuspensionFor(run *v1beta1.RecoveryRun, head func() string) *v1beta1.GitOpsSuspension {
+func SuspensionFor(run *v1beta1.RecoveryRun, use PointUse, head func() string) *v1beta1.GitOpsSuspension {
 	pinned, operation := run.Status.Pinned, run.Spec.Operation
 	switch {
 	case operation == v1beta1.OperationTeardown:
@@ -18,12 +18,12 @@ func SuspensionFor(run *v1beta1.RecoveryRun, head func() string) *v1beta1.GitOps
 		return &v1beta1.GitOpsSuspension{AfterAttack: true}
 	case operation == v1beta1.OperationDrill && pinned.Plan.Drill.Profile != v1beta1.ProfileNone: // the profile does it
 		return nil
-	case pinned.Skipped != nil && FailsOver(run): // no record remembers a commit that failed in a failover
-		return &v1beta1.GitOpsSuspension{Avoid: pinned.Skipped.Commit}
-	case pinned.Skipped != nil: // the check of the plan fails for as long as the reason lasts
+	case use.Skipped != nil && FailsOver(run): // no record remembers a commit that failed in a failover
+		return &v1beta1.GitOpsSuspension{Avoid: use.Skipped.Commit}
+	case use.Skipped != nil: // the check of the plan fails for as long as the reason lasts
 		return &v1beta1.GitOpsSuspension{}
 	}
-	if commit := head(); commit != pinned.Point.Commit {
+	if commit := head(); commit != use.Commit {
 		return &v1beta1.GitOpsSuspension{Avoid: commit}
 	}
 	return nil

@@ -39,9 +39,9 @@ func TestSuspensionFor(t *testing.T) {
 		},
 	} {
 		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: test.operation}}
-		run.Status.Pinned = &v1beta1.PinnedInputs{Plan: test.plan, Point: &v1beta1.PinnedPoint{Commit: "good"}, Skipped: test.skipped}
-		run.Status.Pinned.CompromisedSince = test.since
-		if got := recovery.SuspensionFor(run, func() string { return test.head }); !reflect.DeepEqual(got, test.want) {
+		run.Status.Pinned = &v1beta1.PinnedInputs{Plan: test.plan, CompromisedSince: test.since}
+		use := recovery.PointUse{Commit: "good", Skipped: test.skipped}
+		if got := recovery.SuspensionFor(run, use, func() string { return test.head }); !reflect.DeepEqual(got, test.want) {
 			t.Errorf("%s: got %+v, want %+v", name, got, test.want)
 		}
 	}

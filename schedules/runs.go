@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -74,7 +75,7 @@ func recordResult(transition *v1beta1.Transition, run *v1beta1.RecoveryRun) {
 		transition.Commit = s.Pinned.Commit
 	}
 	if run.Spec.Schedule != nil {
-		transition.Skipped = cmp.Or(s.FallbackDue, run.Spec.Skipped).DeepCopy()
+		transition.Skipped = cmp.Or(s.FallbackDue(), run.Spec.Skipped).DeepCopy()
 	}
 	if s.Failure != nil && s.Failure.Reason == v1beta1.ReasonNotStarted {
 		transition.Outcome, transition.Message = v1beta1.OutcomeMissed, "the run could not start in time"
@@ -84,15 +85,16 @@ func recordResult(transition *v1beta1.Transition, run *v1beta1.RecoveryRun) {
 func resultOf(run *v1beta1.RecoveryRun) v1beta1.TransitionResult {
 	s := &run.Status
 	oldData := func(c metav1.Condition) bool { return c.Reason == v1beta1.ReasonDataTooOld }
+	missed := run.Spec.Operation == v1beta1.OperationDrill && meta.IsStatusConditionFalse(s.Conditions, v1beta1.ConditionObjectiveMet)
 	stopped := run.Spec.Cancel != nil || run.DeletionTimestamp != nil
 	switch {
-	case s.Failure == nil && s.Outcome != v1beta1.DrillMissed:
+	case s.Failure == nil && !missed:
 		return v1beta1.TransitionSucceeded
 	case s.Failure == nil && slices.ContainsFunc(s.Conditions, oldData):
 		return v1beta1.TransitionDataTooOld
 	case s.Failure == nil:
 		return v1beta1.TransitionTooSlow
-	case s.Failure.Reason == v1beta1.ReasonHeld, s.FallbackDue != nil:
+	case s.Failure.Reason == v1beta1.ReasonHeld, s.FallbackCause != "":
 		return v1beta1.TransitionYielded
 	case s.StartedAt == nil, stopped, s.Failure.Reason == v1beta1.ReasonCancelled:
 		return v1beta1.TransitionAborted

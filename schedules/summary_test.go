@@ -15,18 +15,21 @@ func entryOf(operation v1beta1.Direction, nominal string, status v1beta1.Recover
 	entry := &v1beta1.ScheduleRecord{Transitions: []v1beta1.Transition{
 		{Operation: operation, Nominal: nominal, Outcome: v1beta1.OutcomeRequested, Run: "run"},
 	}}
-	RecordRuns(entry, "dev", []v1beta1.RecoveryRun{{ObjectMeta: metav1.ObjectMeta{Name: "run"}, Status: status}}, time.Time{})
+	run := v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}, Status: status}
+	run.Spec.Operation = v1beta1.Operation(operation)
+	RecordRuns(entry, "dev", []v1beta1.RecoveryRun{run}, time.Time{})
 	return entry
 }
 
 func TestSummaryOfDrills(t *testing.T) {
 	var entries []*v1beta1.ScheduleRecord
-	for _, status := range []v1beta1.RecoveryRunStatus{
-		{Outcome: v1beta1.DrillMissed},
-		{Outcome: v1beta1.DrillSucceeded},
-		{Outcome: v1beta1.DrillMissed, Conditions: []metav1.Condition{{Reason: v1beta1.ReasonDataTooOld}}},
+	for _, objective := range []metav1.Condition{
+		{Status: metav1.ConditionFalse},
+		{Status: metav1.ConditionTrue},
+		{Status: metav1.ConditionFalse, Reason: v1beta1.ReasonDataTooOld},
 	} {
-		status.FinishedAt = &metav1.MicroTime{}
+		objective.Type = v1beta1.ConditionObjectiveMet
+		status := v1beta1.RecoveryRunStatus{FinishedAt: &metav1.MicroTime{}, Conditions: []metav1.Condition{objective}}
 		entries = append(entries, entryOf(v1beta1.DirectionDrill, "2026-11-30T08:00", status))
 	}
 	got := Summary(entries)

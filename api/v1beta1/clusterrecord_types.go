@@ -236,7 +236,7 @@ func (f *FailedCommit) Has(commit, digest string) bool {
 // IsAbout is Has for the inputs of a run. A recovery point can have the same commit with other charts or
 // variables, so only its manifests count.
 func (f *FailedCommit) IsAbout(pinned *PinnedInputs) bool {
-	return f.Has(pinned.Commit, pinned.RebuildDigest) && (pinned.Point == nil || f.Digest == pinned.RebuildDigest)
+	return f.Has(pinned.Commit, pinned.RebuildDigest) && (pinned.Point == "" || f.Digest == pinned.RebuildDigest)
 }
 
 // RebuiltCluster is a cluster that a Rebuild created and verified.

@@ -209,10 +209,12 @@ type FailoverRecord struct {
 	//
 	// +optional
 	Fence FenceState `json:"fence,omitempty"`
-	// Waiver is set if the fence did not succeed, so that only a user can let the run continue.
+	// WaiverDigest is set if the fence did not succeed. A RunApproval with this digest lets the run continue, and the
+	// message of the phase Fence then says who gave it and why.
 	//
 	// +optional
-	Waiver *FenceWaiver `json:"waiver,omitempty"`
+	// +kubebuilder:validation:MaxLength=128
+	WaiverDigest string `json:"waiverDigest,omitempty"`
 }
 
 // FailoverSide is one of the two plans of a failover.
@@ -248,26 +250,3 @@ const (
 	// FenceWaived means that a user let the run continue although the old cluster may still run.
 	FenceWaived FenceState = "Unfenced"
 )
-
-// FenceWaiver is the approval that a failover needs to continue without a fence.
-type FenceWaiver struct {
-	// Digest that the RunApproval must have. It differs from that of the run's first approval.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=128
-	Digest string `json:"digest"`
-	// RequestedAt is when the run started to wait for the approval.
-	//
-	// +required
-	RequestedAt metav1.MicroTime `json:"requestedAt"`
-	// ApprovedBy is the user who let the run continue.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=1024
-	ApprovedBy string `json:"approvedBy,omitempty"`
-	// Reason from the approval.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=1024
-	Reason string `json:"reason,omitempty"`
-}

@@ -159,10 +159,12 @@ type Outage struct {
 
 // Proposal is the reason why a policy created a run.
 type Proposal struct {
-	// PolicyRef names the policy, in the namespace of the run.
+	// Name of the policy, in the namespace of the run.
 	//
 	// +required
-	PolicyRef PolicyReference `json:"policyRef"`
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
 	// UID of the policy.
 	//
 	// +required
@@ -175,21 +177,11 @@ type Proposal struct {
 	//
 	// +optional
 	NeedsApproval bool `json:"needsApproval,omitempty"`
-	// Evidence is the result of each signal.
+	// Evidence tells the approver what each signal found.
 	//
 	// +optional
-	// +listType=map
-	// +listMapKey=name
+	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	Evidence []SignalStatus `json:"evidence,omitempty"`
-}
-
-// PolicyReference names a policy in the same namespace.
-type PolicyReference struct {
-	// Name of the policy.
-	//
-	// +required
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=253
-	Name string `json:"name"`
+	// +kubebuilder:validation:items:MaxLength=1024
+	Evidence []string `json:"evidence,omitempty"`
 }

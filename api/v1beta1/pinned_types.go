@@ -12,31 +12,26 @@ type PinnedInputs struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit"`
-	// CommitTime is when the commit was made.
-	//
-	// +optional
-	CommitTime *metav1.Time `json:"commitTime,omitempty"`
 	// Author is the name in the commit. Git does not check it.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Author string `json:"author,omitempty"`
-	// Origin is the source of the commit and its signatures.
+	// Ref that pointed to the commit. The report says where the commit came from, and who signed it.
 	//
 	// +optional
-	Origin *CommitOrigin `json:"origin,omitempty"`
-	// Point is the recovery point that the commit, the charts and the paths of the plan come from.
+	// +kubebuilder:validation:MaxLength=512
+	Ref string `json:"ref,omitempty"`
+	// Point names the recovery point that the commit, the charts and the paths of the plan come from. The
+	// condition FromRecoveryPoint says why.
 	//
 	// +optional
-	Point *PinnedPoint `json:"point,omitempty"`
+	// +kubebuilder:validation:MaxLength=25
+	Point string `json:"point,omitempty"`
 	// CompromisedSince is the time from which the run trusts neither Git nor the earlier cluster.
 	//
 	// +optional
 	CompromisedSince *metav1.Time `json:"compromisedSince,omitempty"`
-	// Skipped is set if the run fell back to Point.
-	//
-	// +optional
-	Skipped *SkippedCommit `json:"skipped,omitempty"`
 	// Suspension is set if GitOps is suspended in the cluster of the run.
 	//
 	// +optional
@@ -78,24 +73,18 @@ type PinnedInputs struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=129
 	RebuildDigest string `json:"rebuildDigest,omitempty"`
-	// Charts that were fetched. After a restart, the run uses the same digests.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=256
-	Charts []PinnedChart `json:"charts,omitempty"`
 	// FrozenSecret is the name of a Secret with random values that charts generated, such as
 	// passwords. With it, they stay the same after a restart. It is empty if there are none.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	FrozenSecret string `json:"frozenSecret,omitempty"`
-	// Sources are other Git repositories and OCI artifacts that were fetched. After a restart, the
+	// Sources are the charts, other Git repositories and OCI artifacts that were fetched. After a restart, the
 	// run uses the same revisions. Remote files of kustomizations are listed, but downloaded again.
 	//
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=128
+	// +kubebuilder:validation:MaxItems=384
 	Sources []PinnedSource `json:"sources,omitempty"`
 	// Objects is the number of rendered objects.
 	//
@@ -113,26 +102,20 @@ type PinnedInputs struct {
 	//
 	// +required
 	PlanGeneration int64 `json:"planGeneration"`
-	// ChangedBy is the user who last changed spec.teardown of the plan whose cluster the run
-	// deletes, if recorded. This user cannot approve the run.
+	// PlanAuthors cannot approve the run. The first last changed spec.teardown of the plan whose cluster the run
+	// deletes. The others changed that plan before a restore of the management cluster.
 	//
 	// +optional
-	// +kubebuilder:validation:MaxLength=1024
-	ChangedBy string `json:"changedBy,omitempty"`
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=17
+	// +kubebuilder:validation:items:MaxLength=1024
+	PlanAuthors []string `json:"planAuthors,omitempty"`
 	// PromotedBy is the user who last changed the promoted commit of the plan whose cluster the run
 	// deletes, if recorded. This user cannot approve the run.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	PromotedBy string `json:"promotedBy,omitempty"`
-	// EarlierAuthors last changed spec.teardown or the promoted commit before a restore of the
-	// management cluster. They cannot approve the run either.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=16
-	// +kubebuilder:validation:items:MaxLength=1024
-	EarlierAuthors []string `json:"earlierAuthors,omitempty"`
 	// Unpromoted is why no recovery point proves the commit of a plan with spec.source.promotedFrom.
 	//
 	// +optional
@@ -160,59 +143,7 @@ type PinnedInputs struct {
 	ManagementUID types.UID `json:"managementUID,omitempty"`
 }
 
-// PinnedPoint is the recovery point that a run uses. The status of the plan says more about it.
-type PinnedPoint struct {
-	// Name of the point.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=25
-	Name string `json:"name"`
-	// Commit of the point.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=64
-	Commit string `json:"commit"`
-	// Verified is true if a cluster was made from the point and matched it.
-	//
-	// +optional
-	Verified bool `json:"verified,omitempty"`
-}
-
-// PinnedChart is a Helm chart that the manifests request, and the version that was fetched.
-type PinnedChart struct {
-	// Repository of the chart, as in the manifests.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=2048
-	Repository string `json:"repository"`
-	// Name of the chart. It is empty if the repository is the chart itself.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=256
-	Name string `json:"name,omitempty"`
-	// Requested version, range, tag or digest.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=256
-	Requested string `json:"requested,omitempty"`
-	// Version that was fetched.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=256
-	Version string `json:"version"`
-	// Digest of the archive, as sha256:….
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=128
-	Digest string `json:"digest"`
-	// Manifest is the digest of the OCI manifest.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=128
-	Manifest string `json:"manifest,omitempty"`
-}
-
-// PinnedSource is a repository or artifact that the manifests request, and the revision that was
+// PinnedSource is a Helm chart, repository or artifact that the manifests request, and the revision that was
 // fetched.
 type PinnedSource struct {
 	// URL, as in the manifests.
@@ -220,44 +151,29 @@ type PinnedSource struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url"`
-	// Requested reference, such as "branch main" or "semver 1.x".
+	// Chart is the name of a chart. It is empty if the URL is the chart itself.
 	//
-	// +required
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Chart string `json:"chart,omitempty"`
+	// Requested version or reference, such as "1.x" or "branch main".
+	//
+	// +optional
 	// +kubebuilder:validation:MaxLength=512
-	Requested string `json:"requested"`
-	// Revision that was fetched: a commit, or the digest of the artifact's manifest.
+	Requested string `json:"requested,omitempty"`
+	// Version that was fetched. Only charts have one.
 	//
-	// +required
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Version string `json:"version,omitempty"`
+	// Revision that was fetched: a commit, or the digest of an OCI manifest.
+	//
+	// +optional
 	// +kubebuilder:validation:MaxLength=128
-	Revision string `json:"revision"`
-	// Digest of the layer of the artifact.
+	Revision string `json:"revision,omitempty"`
+	// Digest of the archive of a chart, or of the layer of an artifact.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Digest string `json:"digest,omitempty"`
-}
-
-// CommitOrigin is the source of a commit and its signatures.
-type CommitOrigin struct {
-	// From is the URL of the repository or mirror that the commit came from.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=4096
-	From string `json:"from,omitempty"`
-	// Ref that pointed to the commit.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=512
-	Ref string `json:"ref,omitempty"`
-	// FetchedAt is when the commit was fetched.
-	//
-	// +optional
-	FetchedAt *metav1.Time `json:"fetchedAt,omitempty"`
-	// SignedBy lists the signatures that were verified.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=2
-	// +kubebuilder:validation:items:MaxLength=1024
-	SignedBy []string `json:"signedBy,omitempty"`
 }

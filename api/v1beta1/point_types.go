@@ -120,12 +120,7 @@ type SkippedCommit struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit,omitempty"`
-	// Author is the name in the commit. Git does not check it.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=256
-	Author string `json:"author,omitempty"`
-	// Message is the error.
+	// Message says why, and names the author of the commit.
 	//
 	// +required
 	// +kubebuilder:validation:MaxLength=1024

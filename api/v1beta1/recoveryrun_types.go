@@ -310,10 +310,6 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	FinishedAt *metav1.MicroTime `json:"finishedAt,omitempty"`
-	// Outcome of a finished drill.
-	//
-	// +optional
-	Outcome DrillOutcome `json:"outcome,omitempty"`
 	// RecoveredAt is when the cluster was verified. The recovery time ends here. For a failover
 	// with switch hooks, it ends with the phase Switch.
 	//
@@ -406,11 +402,12 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Failure *Failure `json:"failure,omitempty"`
-	// FallbackDue is the commit that did not come up, if the schedule or the policy is to use the last
-	// verified recovery point.
+	// FallbackCause says why the commit did not come up, if the schedule or the policy is to repeat the run from
+	// the last verified recovery point.
 	//
 	// +optional
-	FallbackDue *SkippedCommit `json:"fallbackDue,omitempty"`
+	// +kubebuilder:validation:MaxLength=1024
+	FallbackCause string `json:"fallbackCause,omitempty"`
 	// Verification is the summary of the comparison with the rendering. The report has the details.
 	//
 	// +optional
@@ -427,4 +424,12 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	ReportBytes int64 `json:"reportBytes,omitempty"`
+}
+
+// FallbackDue returns the commit that the repetition of a run has to skip; nil if the run is not to be repeated.
+func (s *RecoveryRunStatus) FallbackDue() *SkippedCommit {
+	if s.FallbackCause == "" || s.Pinned == nil {
+		return nil
+	}
+	return &SkippedCommit{Commit: s.Pinned.Commit, Message: s.FallbackCause}
 }

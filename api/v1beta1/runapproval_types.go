@@ -2,7 +2,6 @@ package v1beta1
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 )
 
 // RunApproval approves or rejects what one run is about to delete. It is valid only for that run, that commit
@@ -46,19 +45,13 @@ type RunApprovalSpec struct {
 	//
 	// +required
 	RunRef RunReference `json:"runRef"`
-	// Digest of what the run is about to do. Copy it from status.approval.digest of the run.
+	// Digest of what the run is about to do, and to which Cluster. Copy it from status.approval.digest of the run,
+	// or for unfenced from status.failover.waiverDigest.
 	//
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	Digest string `json:"digest"`
-	// TargetUID is the UID of the Cluster that the run deletes. Copy it from
-	// status.approval.targetUID of the run.
-	//
-	// +required
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=128
-	TargetUID string `json:"targetUID"`
 	// ApprovedBy is the user who creates the approval. The API server refuses any other name.
 	//
 	// +required
@@ -97,19 +90,11 @@ type RunReference struct {
 
 // ApprovalRecord is the approval that a run needs, and the one that it used.
 type ApprovalRecord struct {
-	// Digest of the plan, operation, commit, manifests and cluster to delete.
+	// Digest of the plan, operation, commit, manifests and the UID of the Cluster to delete.
 	//
 	// +required
 	// +kubebuilder:validation:MaxLength=128
 	Digest string `json:"digest"`
-	// TargetUID is the UID of the Cluster that the run deletes.
-	//
-	// +required
-	TargetUID types.UID `json:"targetUID"`
-	// RequestedAt is when the run started to wait for approval.
-	//
-	// +required
-	RequestedAt metav1.MicroTime `json:"requestedAt"`
 	// Name of the RunApproval that the run used.
 	//
 	// +optional

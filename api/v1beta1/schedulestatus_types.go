@@ -222,19 +222,14 @@ type ScheduledTime struct {
 	//
 	// +required
 	UID types.UID `json:"uid"`
-	// ChangedBy is the user who last changed the schedule. This user cannot approve the run.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=1024
-	ChangedBy string `json:"changedBy,omitempty"`
-	// EarlierAuthors last changed the schedule before a restore of the management cluster. They
-	// cannot approve the run either.
+	// Authors cannot approve the run. The first last changed the schedule, and the others did so before a restore
+	// of the management cluster. If the first is unknown, the list is empty and no one can approve the run.
 	//
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:MaxItems=17
 	// +kubebuilder:validation:items:MaxLength=1024
-	EarlierAuthors []string `json:"earlierAuthors,omitempty"`
+	Authors []string `json:"authors,omitempty"`
 	// Nominal is the local time without an offset, such as 2026-03-29T02:30.
 	//
 	// +required

@@ -79,7 +79,7 @@ it is stopped: two active clusters destroy data.`,
 			consent.Confirm = func(cluster string) error {
 				return confirmName(t, "the run deletes", run.Namespace, cluster, confirmed)
 			}
-			if recovery.AwaitedApproval(run) != nil && !unfenced {
+			if recovery.AwaitedDigest(run) != "" && !unfenced {
 				say(t.Err, "%s", strings.Join(run.Status.Consequences, "\n"))
 			}
 			approval, err := request.Approve(ctx, c, run, consent)

@@ -174,7 +174,7 @@ func checkDemoRuns(t *testing.T, kubeconfig string) {
 	for _, run := range runs.Items {
 		succeeded := meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionSucceeded)
 		got = append(got, fmt.Sprintf("%s schedule=%t policy=%t point=%t succeeded=%t",
-			run.Spec.Operation, run.Spec.Schedule != nil, run.Spec.Proposal != nil, run.Status.Pinned != nil && run.Status.Pinned.Point != nil, succeeded))
+			run.Spec.Operation, run.Spec.Schedule != nil, run.Spec.Proposal != nil, run.Status.Pinned != nil && run.Status.Pinned.Point != "", succeeded))
 		if run.Status.Verification != nil {
 			clusters[string(run.Status.Target.KubeSystemUID)] = true
 		}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // TestDrillSurvivesFaults injects faults into drills. They must succeed as if nothing had happened.
@@ -86,8 +87,8 @@ func TestDrillEndedInEveryPhase(t *testing.T) {
 func assertInterrupted(t *testing.T, id, reason string) {
 	t.Helper()
 	r := await(t, id, "the end", finished)
-	if f := r.Status.Failure; f == nil || f.Reason != reason || r.Status.Outcome != v1beta1.DrillInterrupted {
-		t.Errorf("%s: outcome %q, failure %+v", reason, r.Status.Outcome, f)
+	if f := r.Status.Failure; f == nil || f.Reason != reason || recovery.OutcomeOf(r) != v1beta1.DrillInterrupted {
+		t.Errorf("%s: outcome %q, failure %+v", reason, recovery.OutcomeOf(r), f)
 	}
 	if target := r.Status.Target; target != nil {
 		assertGone(t, target.Name)

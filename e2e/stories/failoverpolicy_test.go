@@ -144,7 +144,7 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 	before := clusterUID(t, s.name)
 	run := outage(t, s.name, chat)
 	proposal := run.Spec.Proposal
-	if e := proposal.Evidence; len(e) != 1 || e[0].State != v1beta1.SignalFailing || run.Spec.Expect.ClusterUID != run.Status.Previous.UID {
+	if e := proposal.Evidence; len(e) != 1 || !strings.Contains(e[0], "was Failing") || run.Spec.Expect.ClusterUID != run.Status.Previous.UID {
 		t.Errorf("the proposal is %+v", proposal)
 	}
 	awaitPolicy(t, s.name, "the reason ApprovalRequired", reason(v1beta1.ConditionArmed, "ApprovalRequired"))

@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // TestDrillOfADangerousRepository drills a repository that would change DNS records, request
@@ -49,8 +50,8 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 
 	box.must(t, "run", "cancel", id, "--reason", "we have seen enough")
 	done := await(t, id, "the end", finished)
-	if !succeeded(done) || done.Status.Outcome != v1beta1.DrillSucceeded {
-		t.Errorf("outcome %q: %+v", done.Status.Outcome, done.Status.Failure)
+	if !succeeded(done) || recovery.OutcomeOf(done) != v1beta1.DrillSucceeded {
+		t.Errorf("outcome %q: %+v", recovery.OutcomeOf(done), done.Status.Failure)
 	}
 	if v := done.Status.Verification; v == nil || v.Matched != v.Rendered || v.Rendered != done.Status.Pinned.Objects {
 		t.Errorf("verification %+v of %d objects", v, done.Status.Pinned.Objects)

@@ -103,7 +103,7 @@ func approvalOf(run *v1beta1.RecoveryRun, user string) *v1beta1.RunApproval {
 	return &v1beta1.RunApproval{
 		ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: run.Name + "-" + user},
 		Spec: v1beta1.RunApprovalSpec{
-			RunRef: v1beta1.RunReference{Name: run.Name}, Digest: run.Status.Approval.Digest, TargetUID: string(run.Status.Approval.TargetUID), ApprovedBy: user,
+			RunRef: v1beta1.RunReference{Name: run.Name}, Digest: run.Status.Approval.Digest, ApprovedBy: user,
 		},
 	}
 }

@@ -95,9 +95,7 @@ func Reject(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, reas
 }
 
 // answerTo returns an approval in the name of the client's user.
-func answerTo(
-	ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, asked *v1beta1.ApprovalRecord, reason string,
-) (*v1beta1.RunApproval, error) {
+func answerTo(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, digest, reason string) (*v1beta1.RunApproval, error) {
 	user, err := username.Ask(ctx, c)
 	if err != nil {
 		return nil, fmt.Errorf("ask the management cluster for your user name: %w", err)
@@ -106,25 +104,22 @@ func answerTo(
 		ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, GenerateName: run.Name + "-"},
 		Spec: v1beta1.RunApprovalSpec{
 			RunRef:     v1beta1.RunReference{Name: run.Name},
-			Digest:     asked.Digest,
-			TargetUID:  string(asked.TargetUID),
+			Digest:     digest,
 			ApprovedBy: user,
 			Reason:     reason,
 		},
 	}, nil
 }
 
-// askedOf returns what the run needs an approval for.
-func askedOf(run *v1beta1.RecoveryRun, unfenced bool) (*v1beta1.ApprovalRecord, error) {
-	switch {
+// askedOf returns the digest of what the run needs an approval for.
+func askedOf(run *v1beta1.RecoveryRun, unfenced bool) (string, error) {
+	switch digest := recovery.AwaitedDigest(run); {
 	case run.Status.FinishedAt != nil:
-		return nil, RefusedError(fmt.Sprintf("run %s does not need approval: it has finished", run.Name))
-	case unfenced && recovery.AskedUnfenced(run) && run.Status.Failure == nil:
-		return recovery.AwaitedApproval(run), nil
+		return "", RefusedError(fmt.Sprintf("run %s does not need approval: it has finished", run.Name))
+	case digest != "" && unfenced == recovery.AskedUnfenced(run):
+		return digest, nil
 	case unfenced:
-		return nil, RefusedError(fmt.Sprintf("run %s does not wait for --unfenced", run.Name))
-	case run.Status.Approval != nil && run.Status.Approval.ApprovedAt == nil:
-		return run.Status.Approval, nil
+		return "", RefusedError(fmt.Sprintf("run %s does not wait for --unfenced", run.Name))
 	}
-	return nil, RefusedError(fmt.Sprintf("run %s does not need approval", run.Name))
+	return "", RefusedError(fmt.Sprintf("run %s does not need approval", run.Name))
 }

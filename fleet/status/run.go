@@ -37,10 +37,7 @@ func summaryOf(run *v1beta1.RecoveryRun) *Run {
 }
 
 // NeedsApproval reports whether a run waits for a second user.
-func NeedsApproval(run *v1beta1.RecoveryRun) bool {
-	a := run.Status.Approval
-	return run.Status.FinishedAt == nil && (a != nil && a.ApprovedAt == nil || recovery.AskedUnfenced(run))
-}
+func NeedsApproval(run *v1beta1.RecoveryRun) bool { return recovery.AwaitedDigest(run) != "" }
 
 // String says what the run is doing: "rebuild: wave 2 of 5".
 func (r *Run) String() string {

@@ -71,7 +71,7 @@ func running(operation v1beta1.Operation, phase v1beta1.Phase) func(*objects) {
 		}
 	}
 	if phase == v1beta1.PhaseApproval {
-		run.Status.Approval = &v1beta1.ApprovalRecord{}
+		run.Status.Approval = &v1beta1.ApprovalRecord{Digest: "a"}
 	}
 	return func(in *objects) { in.Runs = append(in.Runs, run) }
 }

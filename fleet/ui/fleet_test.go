@@ -172,10 +172,10 @@ func (f *fleet) propose(p *v1beta1.RecoveryPlan, standby string) {
 	r := f.run(p.Name+"-outage", p.Name, v1beta1.OperationRebuild, 2*time.Minute)
 	asked := *recovery.Micro(enter(r, v1beta1.PhaseApproval, 5*time.Second, ""))
 	r.Spec.Proposal = &v1beta1.Proposal{
-		PolicyRef: v1beta1.PolicyReference{Name: policy.Name}, UID: "1", OutageSince: asked, NeedsApproval: true,
-		Evidence: []v1beta1.SignalStatus{{Name: "api-server", State: v1beta1.SignalFailing, Since: asked, Message: "connection refused"}},
+		Name: policy.Name, UID: "1", OutageSince: asked, NeedsApproval: true,
+		Evidence: []string{"Signal api-server was Failing: connection refused"},
 	}
-	r.Status.Previous, r.Status.Approval = &v1beta1.Incarnation{Name: p.Name}, &v1beta1.ApprovalRecord{Digest: "sha256:2", TargetUID: "2", RequestedAt: asked}
+	r.Status.Previous, r.Status.Approval = &v1beta1.Incarnation{Name: p.Name}, &v1beta1.ApprovalRecord{Digest: "sha256:2"}
 	r.Status.Consequences = consent.Statement{Volumes: &v1beta1.Volumes{Empty: []string{"orders/db"}}}.ForRun(r).Lines()
 }
 
@@ -205,10 +205,10 @@ func team(t testing.TB, namespace string) *fleet {
 	f.hold("load-test", "soak test of release 4.2", 9*time.Hour+10*time.Minute)
 	toWaves(f.run("preview-wake", "preview", v1beta1.OperationRebuild, 6*time.Minute+31*s)).Spec.Reason = "demo at 15:00"
 	waiting := f.run("staging-rebuild", "staging", v1beta1.OperationRebuild, 12*time.Minute)
-	waiting.Status.Pinned.Plan.Teardown.Policy, waiting.Status.Pinned.ChangedBy = v1beta1.TeardownNeedsApproval, "ben@example.com"
+	waiting.Status.Pinned.Plan.Teardown.Policy, waiting.Status.Pinned.PlanAuthors = v1beta1.TeardownNeedsApproval, []string{"ben@example.com"}
 	waiting.Status.Previous, waiting.Spec.Reason = &v1beta1.Incarnation{Name: "staging"}, "move to the new network"
 	asked := *recovery.Micro(enter(waiting, v1beta1.PhaseApproval, 5*s, "412 objects in 6 waves at commit a405b39113a4"))
-	waiting.Status.Approval = &v1beta1.ApprovalRecord{Digest: "sha256:1", TargetUID: "1", RequestedAt: asked}
+	waiting.Status.Approval = &v1beta1.ApprovalRecord{Digest: "sha256:1"}
 	waiting.Status.Consequences = consent.Statement{Volumes: &v1beta1.Volumes{Empty: []string{"orders/db"}}}.ForRun(waiting).Lines()
 	waiting.Status.Waiting = &v1beta1.Waiting{For: "an approval", Since: asked}
 	for week, took := range []int{771, 655, 640, 688, 0, 701, 742, 975, 810, 795} {

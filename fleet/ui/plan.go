@@ -131,7 +131,7 @@ func requester(run *v1beta1.RecoveryRun) string {
 	case s.Schedule != nil:
 		return "schedule " + s.Schedule.Name
 	case s.Proposal != nil:
-		return "policy " + s.Proposal.PolicyRef.Name
+		return "policy " + s.Proposal.Name
 	}
 	return run.Spec.RequestedBy
 }

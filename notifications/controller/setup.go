@@ -54,20 +54,14 @@ func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock) error {
 
 // runChanged reports whether an update can change the events of a run. Most updates are progress.
 func runChanged(was, is *v1beta1.RecoveryRun) bool {
-	awaited := func(run *v1beta1.RecoveryRun) string {
-		if asked := recovery.AwaitedApproval(run); asked != nil {
-			return asked.Digest
-		}
-		return ""
-	}
 	return !was.Status.FinishedAt.Equal(is.Status.FinishedAt) ||
-		awaited(was) != awaited(is) ||
+		recovery.AwaitedDigest(was) != recovery.AwaitedDigest(is) ||
 		!notifications.Due(was).Equal(notifications.Due(is)) ||
 		fromPoint(was) != fromPoint(is)
 }
 
 func fromPoint(run *v1beta1.RecoveryRun) bool {
-	return run.Status.Pinned != nil && run.Status.Pinned.Point != nil
+	return run.Status.Pinned != nil && run.Status.Pinned.Point != ""
 }
 
 // planChanged reports whether an update changes the events of a plan.

@@ -158,7 +158,7 @@ func (c *Checker) laterObjects(ctx context.Context, run *v1beta1.RecoveryRun) ([
 	}
 	entries, err := c.Renderer.Points.List(ctx, q.ID)
 	var all []manifests.ID
-	pinned := slices.IndexFunc(entries, func(e point.Entry) bool { return e.Name == run.Status.Pinned.Point.Name })
+	pinned := slices.IndexFunc(entries, func(e point.Entry) bool { return e.Name == run.Status.Pinned.Point })
 	for i, e := range entries {
 		if i >= pinned && e.Predates(recovery.CompromisedSince(run)) {
 			continue

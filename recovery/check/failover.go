@@ -262,7 +262,7 @@ func (c *Checker) OutgoingManifests(ctx context.Context, run *v1beta1.RecoveryRu
 // that has a recovery point.
 func (c *Checker) renderOld(ctx context.Context, run *v1beta1.RecoveryRun) (*rendering.Result, error) {
 	old := asOutgoing(run)
-	if distrusted := recovery.AfterAttack(old); distrusted || run.Status.Pinned.Point != nil {
+	if distrusted := recovery.AfterAttack(old); distrusted || run.Status.Pinned.Point != "" {
 		if m, err := c.replay(ctx, old, ""); err == nil || distrusted {
 			return m, err
 		}

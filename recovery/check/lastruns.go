@@ -19,7 +19,7 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 	known, err := s.record(ctx)
 	found := failure(err)
 	failed, m := known.FailedCommit, s.Manifests.Rendered
-	if failed != nil && s.run.Status.Pinned.Point != nil && failed.Digest != m.RebuildDigest {
+	if failed != nil && s.run.Status.Pinned.Point != "" && failed.Digest != m.RebuildDigest {
 		failed = nil // see FailedCommit.IsAbout
 	}
 	s.failed = failed

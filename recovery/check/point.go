@@ -10,7 +10,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
@@ -56,7 +55,7 @@ func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*S
 func leaveTimeForPoint(ctx context.Context, s *Subject) (context.Context, context.CancelFunc) {
 	run := s.run
 	deadline := recovery.Deadline(run)
-	pointPossible := !deadline.IsZero() && s.Renderer.Points != nil && run.Status.Pinned.Point == nil
+	pointPossible := !deadline.IsZero() && s.Renderer.Points != nil && run.Status.Pinned.Point == ""
 	if !pointPossible || !recovery.MayFallBack(run) || !s.hasPoint(ctx, run, "") {
 		return context.WithCancel(ctx)
 	}
@@ -77,10 +76,11 @@ func (c *Checker) checkPoint(
 	fromGit := run // the point has the reference of its time
 	run = rendering.PinPoint(run, p)
 	pinned := run.Status.Pinned
-	pinned.Skipped = skipped
-	pinned.Suspension = recovery.SuspensionFor(run, func() string { return c.head(ctx, fromGit) })
+	use := recovery.PointUse{Commit: p.Commit, Verified: p.Verified, Skipped: skipped}
+	recovery.RecordPointUsed(run, use, c.Clock.Now())
+	pinned.Suspension = recovery.SuspensionFor(run, use, func() string { return c.head(ctx, fromGit) })
 	s := c.subject(run)
-	s.point = p
+	s.point, s.PointUse = p, use
 	if err = s.untilBlocked(ctx, occasionOf(run)); err == nil && damaged != nil {
 		s.Manifests.Rendered.Warn("a recovery point was passed over: " + damaged.Error())
 	}
@@ -131,7 +131,7 @@ func (c *Checker) checkRepetition(ctx context.Context, run *v1beta1.RecoveryRun,
 // onlyOpenFailover keeps a policy from starting a new failover after a user has completed or undone the failed one.
 func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	opened, err := c.Active.OpenedBy(ctx, run)
-	if err != nil || opened != nil && opened.Status.FallbackDue != nil {
+	if err != nil || opened != nil && opened.Status.FallbackCause != "" {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonOutageOver,
@@ -168,7 +168,7 @@ func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, curren
 		return s, nil
 	case err != nil && failed != nil && recovery.AsFault(err) == nil:
 		// The store or the cluster may answer later, so the failure of the commit does not end the run.
-		return current, fmt.Errorf("the last verified recovery point: %w. It is needed because %s", err, recovery.WhySkipped(skipped))
+		return current, fmt.Errorf("the last verified recovery point: %w. It is needed because %s", err, skipped.Message)
 	case err != nil && failed != nil: // the notes of a failed preflight are not kept
 		return current, withRemark(failed, "The run cannot fall back: "+err.Error())
 	case err != nil:
@@ -197,22 +197,21 @@ func pointMayDecide(ctx context.Context, s *Subject) bool {
 
 // unusableCommit returns why the commit of a preflight is a reason to fall back; nil if it is not.
 func (s *Subject) unusableCommit(failed error) *v1beta1.SkippedCommit {
-	skipped := &v1beta1.SkippedCommit{}
+	var commit, author, why string
 	switch {
 	case s.badCommit:
-		skipped.Message = failed.Error()
+		why = failed.Error()
 	case len(s.Blockers) > 0:
-		skipped.Message = s.Blockers[0].Message
+		why = s.Blockers[0].Message
 	default:
 		return nil
 	}
 	if s.Manifests != nil {
-		skipped.Commit, skipped.Author = s.Manifests.Rendered.Commit, s.Manifests.Rendered.Author
+		commit, author = s.Manifests.Rendered.Commit, s.Manifests.Rendered.Author
 	} else if bad, ok := errors.AsType[*engine.CommitError](failed); ok {
-		skipped.Commit, skipped.Author = bad.Commit, bad.Author
+		commit, author = bad.Commit, bad.Author
 	}
-	skipped.Message = text.Shorten(skipped.Message, recovery.MaxWaiting)
-	return skipped
+	return recovery.Skip(commit, author, why)
 }
 
 // ofCommit marks a check whose Fault is that of the commit, so that a run may fall back to a recovery point.
@@ -229,7 +228,7 @@ func ofCommit(do Func) Func {
 func lossBesideGit(ctx context.Context, s *Subject, next data.Successor, found teardown.LossFound) teardown.LossFound {
 	run := s.run
 	refused, _ := teardown.JudgeLoss(run, s.Previous.Name, found)
-	if refused == nil || run.Status.Pinned.Point == nil || recovery.AfterAttack(run) {
+	if refused == nil || run.Status.Pinned.Point == "" || recovery.AfterAttack(run) {
 		return found
 	}
 	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)

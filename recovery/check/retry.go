@@ -29,10 +29,10 @@ func checkRetry(ctx context.Context, s *Subject) []Finding {
 	if s.Target, s.Retried, fault = queue.Retry(run, failed); fault != nil {
 		return failure(fault)
 	}
-	if used := failed.Status.Pinned.Point; used != nil { // a retry would apply the commit that the point replaced
+	if used := failed.Status.Pinned.Point; used != "" { // a retry would apply the commit that the point replaced
 		return refusal(v1beta1.ReasonRequestRefused,
 			"run %s cannot be retried, because it used a recovery point. Start another one: refloat rebuild %s --point %s",
-			failed.Name, run.Spec.PlanRef.Name, used.Name)
+			failed.Name, run.Spec.PlanRef.Name, used)
 	}
 	if err := s.stillThere(ctx, run, s.Target); err != nil {
 		return failure(err)

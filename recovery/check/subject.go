@@ -123,6 +123,8 @@ type Result struct {
 	Statement consent.Statement
 	// HasFallback is as in PinnedInputs.
 	HasFallback bool
+	// PointUse is set if the run uses a recovery point.
+	PointUse recovery.PointUse
 	// Notes become events. Warnings are those that users must act on during the run, so its phase shows them, too.
 	Notes, Warnings []string
 	// Blockers are those that refloat check would report.
@@ -131,20 +133,22 @@ type Result struct {
 
 // Details returns the function that adds the losses and the exposure to a report; nil if the report gets nothing new.
 func (r *Result) Details() func(*report.Report) {
-	if r == nil {
-		return nil
-	}
-	previewed := r.Loss != (teardown.LossFound{})
-	drilled := r.Manifests != nil && len(r.Manifests.Rendered.Drilled) > 0
-	if !previewed && !drilled && r.exposure == nil {
+	if r == nil || r.Manifests == nil && !r.MustBeReported() {
 		return nil
 	}
 	return func(earlier *report.Report) {
 		earlier.Exposure = cmp.Or(r.exposure, earlier.Exposure)
-		if previewed {
+		if r.Loss != (teardown.LossFound{}) {
 			earlier.Loss = r.Loss.Preview
 		}
 	}
+}
+
+// MustBeReported reports whether the run has to wait until its report has the details. The origin of the commit alone
+// must not keep a cluster from coming up.
+func (r *Result) MustBeReported() bool {
+	drilled := r.Manifests != nil && len(r.Manifests.Rendered.Drilled) > 0
+	return drilled || r.Loss != (teardown.LossFound{}) || r.exposure != nil
 }
 
 // subject returns the subject for a run.

@@ -68,19 +68,17 @@ func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
 
 // whyNot returns why an approval does not count for the run; empty if it does.
 func whyNot(o recovery.Observation, a *v1beta1.RunApproval, now time.Time) string {
-	return cmp.Or(Mismatch(o.Run.Status.Approval, a, now), WhyNotBy(o.Run, a.Spec.ApprovedBy), o.Unproven)
+	return cmp.Or(Mismatch(o.Run.Status.Approval.Digest, a, now), WhyNotBy(o.Run, a.Spec.ApprovedBy), o.Unproven)
 }
 
 // Mismatch returns why an approval does not match what the run asked for; empty if it does.
-func Mismatch(asked *v1beta1.ApprovalRecord, a *v1beta1.RunApproval, now time.Time) string {
+func Mismatch(digest string, a *v1beta1.RunApproval, now time.Time) string {
 	switch {
 	case a.Spec.Rejected:
 		return "it is a rejection"
 	case a.DeletionTimestamp != nil:
 		return "it is being deleted"
-	case a.Spec.TargetUID != string(asked.TargetUID):
-		return fmt.Sprintf("it is for another cluster (UID %s, not %s)", a.Spec.TargetUID, asked.TargetUID)
-	case a.Spec.Digest != asked.Digest:
+	case a.Spec.Digest != digest:
 		return "it does not match what the run is about to do"
 	case a.Spec.ExpiresAt != nil && !now.Before(a.Spec.ExpiresAt.Time):
 		return "it expired at " + a.Spec.ExpiresAt.UTC().Format(time.RFC3339)

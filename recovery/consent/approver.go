@@ -69,24 +69,24 @@ func WhyNotBy(run *v1beta1.RecoveryRun, user string) string {
 		return ""
 	}
 	by, why := requestedBy(run)
-	changedBy := run.Status.Pinned.ChangedBy
+	authors := run.Status.Pinned.PlanAuthors
 	switch {
 	case why != "":
 		return why
-	case strings.EqualFold(user, by) && run.Spec.Schedule != nil:
+	case strings.EqualFold(user, by[0]) && run.Spec.Schedule != nil:
 		return fmt.Sprintf("%s last changed RecoverySchedule %s, which requested the run", user, run.Spec.Schedule.Name)
-	case strings.EqualFold(user, by):
+	case strings.EqualFold(user, by[0]):
 		return user + " requested the run"
-	case strings.EqualFold(user, changedBy):
+	case len(authors) > 0 && strings.EqualFold(user, authors[0]):
 		return fmt.Sprintf("%s last changed spec.teardown of plan %s", user, recovery.OutgoingSide(run).Plan)
 	case strings.EqualFold(user, run.Status.Pinned.PromotedBy):
 		return fmt.Sprintf("%s last changed the promoted commit of plan %s", user, recovery.OutgoingSide(run).Plan)
-	case among(earlierAuthors(run), user):
+	case among(by, user), among(authors, user):
 		return fmt.Sprintf("%s last changed the plan or the schedule before the management cluster was restored (annotation %s)",
 			user, keys.AnnotationEarlierAuthors)
 	}
-	for _, requester := range append([]string{by}, earlierOfSchedule(run)...) {
-		if account != "" && (strings.EqualFold(requester, changedBy) || among(run.Status.Pinned.EarlierAuthors, requester)) {
+	for _, requester := range by {
+		if account != "" && among(authors, requester) {
 			return fmt.Sprintf("%s requested the run and last changed spec.teardown of plan %s, which allows service account %s to approve",
 				requester, recovery.OutgoingSide(run).Plan, account)
 		}
@@ -98,47 +98,35 @@ func among(users []string, user string) bool {
 	return slices.ContainsFunc(users, func(u string) bool { return strings.EqualFold(u, user) })
 }
 
-// earlierAuthors returns the users who last changed the schedule or the plan before a restore.
-func earlierAuthors(run *v1beta1.RecoveryRun) []string {
-	return slices.Concat(earlierOfSchedule(run), run.Status.Pinned.EarlierAuthors)
-}
-
-func earlierOfSchedule(run *v1beta1.RecoveryRun) []string {
-	if run.Spec.Schedule == nil {
-		return nil
-	}
-	return run.Spec.Schedule.EarlierAuthors
-}
-
 // nameAccount says how a service account can count as a user.
 const nameAccount = "name it in spec.teardown.serviceAccounts of the plan and, " +
 	"if the controller requires approval, in its option --approval-service-accounts"
 
-// requestedBy returns the user who counts as the requester, or why that user is unknown, so that
+// requestedBy returns the users who count as requesters, the latest first, or why they are unknown, so that
 // the run cannot be approved.
-func requestedBy(run *v1beta1.RecoveryRun) (user, why string) {
+func requestedBy(run *v1beta1.RecoveryRun) (users []string, why string) {
 	did := "requested the run"
-	user, why = run.Spec.RequestedBy, "spec.requestedBy of the run is not set"
+	users, why = []string{run.Spec.RequestedBy}, "spec.requestedBy of the run is not set"
 	if by := run.Spec.Schedule; by != nil {
 		did = fmt.Sprintf("last changed RecoverySchedule %s, which requested the run", by.Name)
-		user = by.ChangedBy
+		users = by.Authors
 		why = fmt.Sprintf("RecoverySchedule %s, which requested the run, has no annotation %s: set it to your user name",
 			by.Name, keys.AnnotationChangedBy)
 	}
-	if user == "" {
-		return "", why
+	if len(users) == 0 || users[0] == "" {
+		return nil, why
 	}
-	if account := serviceAccount(user); account != "" && !countsAsUser(run, account) {
-		return "", fmt.Sprintf("service account %s %s, and several users can act as it: %s, or use a user account", account, did, nameAccount)
+	if account := serviceAccount(users[0]); account != "" && !countsAsUser(run, account) {
+		return nil, fmt.Sprintf("service account %s %s, and several users can act as it: %s, or use a user account", account, did, nameAccount)
 	}
-	for _, earlier := range earlierOfSchedule(run) {
+	for _, earlier := range users[1:] {
 		if account := serviceAccount(earlier); account != "" && !countsAsUser(run, account) {
-			return "", fmt.Sprintf(
+			return nil, fmt.Sprintf(
 				"service account %s is in the annotation %s of RecoverySchedule %s, and several users can act as it: %s, or remove the annotation",
 				account, keys.AnnotationEarlierAuthors, run.Spec.Schedule.Name, nameAccount)
 		}
 	}
-	return user, ""
+	return users, ""
 }
 
 // approver describes who can approve the run.
@@ -147,8 +135,8 @@ func approver(run *v1beta1.RecoveryRun) string {
 		return "a user"
 	}
 	by, _ := requestedBy(run)
-	excluded := []string{by}
-	for _, user := range append([]string{run.Status.Pinned.ChangedBy, run.Status.Pinned.PromotedBy}, earlierAuthors(run)...) {
+	var excluded []string
+	for _, user := range slices.Concat(by, run.Status.Pinned.PlanAuthors, []string{run.Status.Pinned.PromotedBy}) {
 		if user != "" && !among(excluded, user) {
 			excluded = append(excluded, user)
 		}

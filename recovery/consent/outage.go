@@ -15,7 +15,7 @@ import (
 func OutageOver(request *v1beta1.RecoveryRunSpec, policy *v1beta1.FailoverPolicy) string {
 	p := request.Proposal
 	if policy == nil || policy.UID != p.UID {
-		return fmt.Sprintf("FailoverPolicy %s, which requested the run, no longer exists", p.PolicyRef.Name)
+		return fmt.Sprintf("FailoverPolicy %s, which requested the run, no longer exists", p.Name)
 	}
 	outage := policy.Status.LastOutage()
 	switch {

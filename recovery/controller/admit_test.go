@@ -132,7 +132,7 @@ func TestQueueOfLargeBuildsSkipsNoCommit(t *testing.T) {
 		o.Engine = queuing{o.Engine, func(ctx context.Context) { first.Do(func() { <-ctx.Done() }) }}
 	}
 	w.replace()
-	if skipped := w.succeeds(name).Status.Pinned.Skipped; skipped != nil {
+	if skipped := recovery.PointNote(w.succeeds(name)); skipped != "" {
 		t.Errorf("the run skipped %+v", skipped)
 	}
 }

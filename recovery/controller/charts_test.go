@@ -26,6 +26,7 @@ func aChart(version string) gitops.ChartPin {
 func TestChartsArePinned(t *testing.T) {
 	w := newWorld(t)
 	w.engine.charts = []gitops.ChartPin{aChart("1.0.0")}
+	w.engine.origin.SignedBy = []string{"signed by ada"}
 	other := gitops.SourcePin{URL: "https://git.example.com/lib.git", Requested: "branch main", Revision: strings.Repeat("b", 40)}
 	w.engine.pinned = []gitops.SourcePin{other, {URL: "oci://quay.io/app", Requested: "tag latest", Revision: aChart("1").Digest, Digest: aChart("1").Digest}}
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "mirror"}, Data: map[string][]byte{"password": []byte("canary-mirror")}}))
@@ -39,6 +40,7 @@ func TestChartsArePinned(t *testing.T) {
 		t.Errorf("the preflight asks with charts %v and %d bootstrap Secrets", asked.Charts, len(asked.BootstrapSecrets))
 	}
 	w.replace()
+	w.engine.origin.SignedBy = nil
 	w.store.HoldProvisioning("dev", "")
 	run := w.finish("run")
 	if run.Status.Failure != nil {
@@ -58,11 +60,11 @@ func TestChartsArePinned(t *testing.T) {
 	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: recovery.ReportName(run)}, held))
 	written, err := report.FromConfigMap(held)
 	w.must(err)
-	if !slices.Equal(written.Charts, []v1beta1.PinnedChart{v1beta1.PinnedChart(aChart("1.0.0"))}) {
-		t.Errorf("the report lists %+v", written.Charts)
-	}
-	if len(written.Sources) != 2 || written.Sources[0] != v1beta1.PinnedSource(other) {
+	if len(written.Sources) != 3 || !slices.Equal(written.Sources, run.Status.Pinned.Sources) {
 		t.Errorf("the report lists %+v", written.Sources)
+	}
+	if len(written.Origin.SignedBy) != 1 || !strings.Contains(written.Phases[0].Message, "; signed by ada") {
+		t.Errorf("the report lost the origin of the preflight: %+v, %+v", written.Origin, written.Phases[0])
 	}
 	status, err := json.Marshal(run)
 	w.must(err)

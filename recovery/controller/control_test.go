@@ -27,7 +27,7 @@ func (w *world) approve(user string, run *v1beta1.RecoveryRun, change func(*v1be
 	a := &v1beta1.RunApproval{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: run.Name + "-" + user},
 		Spec: v1beta1.RunApprovalSpec{
-			RunRef: v1beta1.RunReference{Name: run.Name}, Digest: run.Status.Approval.Digest, TargetUID: string(run.Status.Approval.TargetUID), ApprovedBy: user,
+			RunRef: v1beta1.RunReference{Name: run.Name}, Digest: recovery.AwaitedDigest(run), ApprovedBy: user,
 		},
 	}
 	if change != nil {

@@ -86,8 +86,8 @@ func TestDrillEndedInAnyPhaseCleansUp(t *testing.T) {
 						return
 					}
 					f := last.Status.Failure
-					if f == nil || f.Reason != way.reason || last.Status.Outcome != way.outcome || last.Status.Phase != v1beta1.RunPhase(way.outcome) {
-						t.Errorf("failure %+v, outcome %q, phase %q", f, last.Status.Outcome, last.Status.Phase)
+					if f == nil || f.Reason != way.reason || recovery.OutcomeOf(last) != way.outcome || last.Status.Phase != v1beta1.RunPhase(way.outcome) {
+						t.Errorf("failure %+v, outcome %q, phase %q", f, recovery.OutcomeOf(last), last.Status.Phase)
 					}
 					if made := last.Status.Target != nil; made && !meta.IsStatusConditionTrue(last.Status.Conditions, v1beta1.ConditionCleanedUp) {
 						t.Errorf("%s is not said to be cleaned up: %+v", drill, last.Status.Conditions)
@@ -114,8 +114,8 @@ func TestInterruptedDrillKilledAtEveryWrite(t *testing.T) {
 		return w
 	}
 	killing{begin: begin, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
-		if run.Status.Outcome != v1beta1.DrillInterrupted || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionCleanedUp) {
-			t.Errorf("outcome %q, conditions %+v", run.Status.Outcome, run.Status.Conditions)
+		if recovery.OutcomeOf(run) != v1beta1.DrillInterrupted || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionCleanedUp) {
+			t.Errorf("outcome %q, conditions %+v", recovery.OutcomeOf(run), run.Status.Conditions)
 		}
 		if left := w.clusters(); !slices.Equal(left, []string{"dev"}) {
 			t.Errorf("clusters %v", left)
@@ -148,8 +148,8 @@ func TestUrgentRunNeedNotWaitForCleanup(t *testing.T) {
 		t.Error("the drill ended although its cluster is still there")
 	}
 	w.store.HoldDeletion(drill.Status.Target.Name, false)
-	if run := w.finish("drill"); run.Status.Outcome != v1beta1.DrillInterrupted {
-		t.Errorf("outcome %q", run.Status.Outcome)
+	if run := w.finish("drill"); recovery.OutcomeOf(run) != v1beta1.DrillInterrupted {
+		t.Errorf("outcome %q", recovery.OutcomeOf(run))
 	}
 }
 
@@ -160,8 +160,8 @@ func TestVerifiedDrillIsNotInterrupted(t *testing.T) {
 	w.requestRun("drill", v1beta1.OperationDrill)
 	w.stopIn("drill", v1beta1.PhaseCleanup)
 	w.requestRun("urgent", v1beta1.OperationRebuild)
-	if run := w.finish("drill"); run.Status.Outcome != v1beta1.DrillSucceeded {
-		t.Errorf("outcome %q: %+v", run.Status.Outcome, run.Status.Failure)
+	if run := w.finish("drill"); recovery.OutcomeOf(run) != v1beta1.DrillSucceeded {
+		t.Errorf("outcome %q: %+v", recovery.OutcomeOf(run), run.Status.Failure)
 	}
 }
 
@@ -195,8 +195,8 @@ func TestDrillThatMissesItsObjective(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Objective.RecoveryTime = &metav1.Duration{Duration: 1} })
 	w.requestRun("drill", v1beta1.OperationDrill)
-	if run := w.finish("drill"); run.Status.Outcome != v1beta1.DrillMissed || run.Status.Failure != nil {
-		t.Errorf("outcome %q, failure %+v", run.Status.Outcome, run.Status.Failure)
+	if run := w.finish("drill"); recovery.OutcomeOf(run) != v1beta1.DrillMissed || run.Status.Failure != nil {
+		t.Errorf("outcome %q, failure %+v", recovery.OutcomeOf(run), run.Status.Failure)
 	}
 }
 

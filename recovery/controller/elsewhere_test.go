@@ -272,13 +272,7 @@ func TestLostManagementCluster(t *testing.T) {
 			}
 			w.replace() // the next process asks the same
 			w.step("over")
-			asked := recovery.AwaitedApproval(run)
-			w.must(w.store.Store.Create(t.Context(), &v1beta1.RunApproval{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "yes"},
-				Spec: v1beta1.RunApprovalSpec{
-					RunRef: v1beta1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "the site burnt down", Unfenced: true,
-				},
-			}))
+			w.approve("ada", run, waiveFence)
 			run = w.succeeds("over")
 			if run.Status.Failover.Fence != v1beta1.FenceWaived || !w.serves("other", 1) {
 				t.Errorf("fence %+v, %+v serves", run.Status.Failover.Fence, w.active())

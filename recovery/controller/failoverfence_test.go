@@ -45,29 +45,19 @@ func TestCouldNotFence(t *testing.T) {
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) {
 		t.Fatalf("clusters %v before the approval", got)
 	}
-	asked := recovery.AwaitedApproval(run)
-	say := func(name string, change func(*v1beta1.RunApprovalSpec)) {
-		a := &v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1beta1.RunApprovalSpec{
-			RunRef: v1beta1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "I pulled the plug", Unfenced: true,
-		}}
-		if change != nil {
-			change(&a.Spec)
-		}
-		w.must(w.store.Store.Create(t.Context(), a))
-	}
-	say("plain", func(s *v1beta1.RunApprovalSpec) { s.Unfenced = false })
-	say("elsewhere", func(s *v1beta1.RunApprovalSpec) { s.TargetUID = "other" })
-	say("something-else", func(s *v1beta1.RunApprovalSpec) { s.Digest = "sha256:other" })
+	w.approve("lin", run, nil)
+	w.approve("eve", run, func(a *v1beta1.RunApproval) { a.Spec.Unfenced, a.Spec.Digest = true, "sha256:other" })
 	for range 5 {
 		w.step("over")
 	}
 	if !recovery.AskedUnfenced(w.run("over")) {
 		t.Fatal("an approval counted that is for something else")
 	}
-	say("yes", nil)
+	w.approve("ada", run, waiveFence)
 	run = w.succeeds("over")
 	f := run.Status.Failover
-	if f.Fence != v1beta1.FenceWaived || f.Waiver.ApprovedBy != "ada" || f.Waiver.Reason != "I pulled the plug" || !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionFenced) {
+	named := strings.Contains(recovery.Entered(run, v1beta1.PhaseFence).Message, "ada let the run continue: I pulled the plug")
+	if f.Fence != v1beta1.FenceWaived || !named || !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionFenced) {
 		t.Errorf("fence %+v", f)
 	}
 	done := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded)
@@ -157,10 +147,7 @@ func TestWaivedFenceIsTriedAgain(t *testing.T) {
 			}
 			w.requestRun("over", v1beta1.OperationFailover)
 			run := w.until("over", "the question", recovery.AskedUnfenced)
-			asked := recovery.AwaitedApproval(run)
-			w.must(w.store.Store.Create(t.Context(), &v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "yes"}, Spec: v1beta1.RunApprovalSpec{
-				RunRef: v1beta1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "I pulled the plug", Unfenced: true,
-			}}))
+			w.approve("ada", run, waiveFence)
 			w.until("over", "the answer", inPhase(v1beta1.PhaseProvision))
 			refuses = !answers
 			run = w.succeeds("over")
@@ -201,3 +188,5 @@ func TestFenceTakesTooLong(t *testing.T) {
 		t.Errorf("fence %+v", f)
 	}
 }
+
+func waiveFence(a *v1beta1.RunApproval) { a.Spec.Unfenced, a.Spec.Reason = true, "I pulled the plug" }

@@ -3,7 +3,7 @@ package controller
 import (
 	"errors"
 	"net/http"
-	"strings"
+	"regexp"
 	"testing"
 	"time"
 
@@ -22,7 +22,7 @@ func TestTeardownWhileGitIsDown(t *testing.T) {
 		w.silenceGit()
 		w.retries(w.start("night", v1beta1.OperationTeardown, w.scheduled))
 		w.clock.Step(time.Minute)
-		if p := w.succeeds("night").Status.Pinned; p.Point == nil || p.Commit != w.good || len(w.clusters()) > 0 {
+		if p := w.succeeds("night").Status.Pinned; p.Point == "" || p.Commit != w.good || len(w.clusters()) > 0 {
 			t.Errorf("the run pinned %+v and left %v", p, w.clusters())
 		}
 	})
@@ -61,9 +61,7 @@ func TestNightsAfterAFallback(t *testing.T) {
 		name      string
 		operation v1beta1.Operation
 	}{{"next-night", v1beta1.OperationTeardown}, {"next-morning", v1beta1.OperationRebuild}} {
-		if p := w.succeeds(w.start(next.name, next.operation, scheduled)).Status.Pinned; p.Commit != w.good || p.Skipped == nil || p.Skipped.Commit != bad {
-			t.Errorf("run %s pinned %+v", next.name, p)
-		}
+		w.fallsBack(w.start(next.name, next.operation, scheduled), bad[:12])
 	}
 }
 
@@ -83,7 +81,7 @@ func (w *storing) outage(spec v1beta1.FailoverPolicySpec) (*v1beta1.FailoverPoli
 // repeat lets the policy end its outage and repeat a run that fails in Waves.
 func (w *storing) repeat(policy *v1beta1.FailoverPolicy, name string) string {
 	failed := w.failsWith(name, v1beta1.ReasonNotApplied)
-	if failed.Status.FallbackDue == nil {
+	if failed.Status.FallbackCause == "" {
 		w.t.Fatalf("no fallback is due: %+v", failed.Status)
 	}
 	w.engine.applyErr = nil
@@ -123,7 +121,7 @@ func TestPolicyFallsBack(t *testing.T) {
 	}
 	t.Run("a rebuild", func(t *testing.T) {
 		w, policy, name := failing(t, automatic)
-		if s := w.succeeds(w.repeat(policy, name)).Status; s.Pinned.Commit != w.good || s.Pinned.Skipped == nil || s.Deletion.Drain == nil {
+		if s := w.fallsBack(w.repeat(policy, name), "").Status; s.Deletion.Drain == nil {
 			t.Errorf("the repetition has %+v", s)
 		}
 	})
@@ -131,7 +129,7 @@ func TestPolicyFallsBack(t *testing.T) {
 		w, policy, name := failing(t, v1beta1.FailoverPolicySpec{Mode: v1beta1.FailoverPropose})
 		w.approver = "grace"
 		waiting := w.until(w.repeat(policy, name), "the second question", inPhase(v1beta1.PhaseApproval))
-		if asked := waiting.Status.Approval; asked.TargetUID != w.run(name).Status.Target.UID {
+		if asked := recovery.OutgoingTarget(waiting); asked.UID != w.run(name).Status.Target.UID {
 			t.Errorf("the approval is %+v", asked)
 		}
 		w.approve("grace", waiting, nil)
@@ -157,7 +155,7 @@ func TestPolicyFallsBack(t *testing.T) {
 		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 		w.pushCrash()
 		_, name := w.outage(toStandby)
-		if s := w.succeeds(name).Status; s.Pinned.Commit != w.good || s.Pinned.Skipped == nil || !w.serves("other", 1) {
+		if s := w.fallsBack(name, "").Status; !w.serves("other", 1) {
 			t.Errorf("the failover has %+v, and %+v is active", s, w.active())
 		}
 	})
@@ -201,14 +199,14 @@ func TestFailoverAndPoints(t *testing.T) {
 // repeatMorning lets a scheduled rebuild fail in Waves, and returns its repetition.
 func (w *storing) repeatMorning() string {
 	first := w.failsWith(w.start("morning", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonNotApplied)
-	if first.Status.FallbackDue == nil {
+	if first.Status.FallbackCause == "" {
 		w.t.Fatalf("no fallback is due: %+v", first.Status)
 	}
 	w.engine.applyErr = nil
 	w.clock.Step(-2 * time.Hour) // a repetition follows at once
 	return w.start("repeated", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) {
 		s.Schedule = first.Spec.Schedule.DeepCopy()
-		s.Skipped = first.Status.FallbackDue
+		s.Skipped = first.Status.FallbackDue()
 	})
 }
 
@@ -248,17 +246,13 @@ func TestMorningComes(t *testing.T) {
 		name := w.start("morning", v1beta1.OperationRebuild, w.scheduled)
 		w.clock.SetTime(recovery.Deadline(w.retries(name)).Add(-2 * time.Second))
 		w.git.Instead(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }))
-		if s := w.succeeds(name).Status.Pinned.Skipped; s == nil || !strings.Contains(s.Message, "half of the time") {
-			t.Errorf("the run skipped %+v", s)
-		}
+		w.fallsBack(name, "half of the time")
 	})
 	t.Run("and names the author of manifests without a Cluster", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		bad := w.repo.Commit(map[string]string{"capi/cluster.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n"})
-		if s := w.succeeds(w.start("morning", v1beta1.OperationRebuild, w.scheduled)).Status.Pinned.Skipped; s == nil || s.Commit != bad || s.Author == "" {
-			t.Errorf("the run skipped %+v", s)
-		}
+		w.fallsBack(w.start("morning", v1beta1.OperationRebuild, w.scheduled), bad[:12]+` by \w`)
 	})
 }
 
@@ -295,4 +289,15 @@ func TestPlanThatBreaksAGoodCommit(t *testing.T) {
 	if state := w.planNow().Spec.State; len(state) != 2 {
 		t.Errorf("the restored plan has the paths of the old point: %+v", state)
 	}
+}
+
+// fallsBack checks that a run succeeds with the good commit, for a reason that matches the pattern.
+func (w *storing) fallsBack(name, pattern string) *v1beta1.RecoveryRun {
+	w.t.Helper()
+	run := w.succeeds(name)
+	note := recovery.PointNote(run)
+	if run.Status.Pinned.Commit != w.good || !regexp.MustCompile("because .*"+pattern).MatchString(note) {
+		w.t.Errorf("run %s has commit %s and the note %q", name, run.Status.Pinned.Commit, note)
+	}
+	return run
 }

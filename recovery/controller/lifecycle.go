@@ -66,9 +66,8 @@ func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
 			outgoing = o.Sides.From
 		}
 		run.Status.DownSince = r.downSince(ctx, run, outgoing.Name)
-		run.Status.Pinned.ChangedBy = outgoing.Annotations[keys.AnnotationChangedBy]
+		run.Status.Pinned.PlanAuthors = v1beta1.Authors(outgoing.Annotations)
 		run.Status.Pinned.PromotedBy = outgoing.Annotations[keys.AnnotationPromotedBy]
-		run.Status.Pinned.EarlierAuthors = v1beta1.EarlierAuthors(outgoing.Annotations)
 	})
 	if err == nil {
 		r.claims.Set(o.Run.UID, o.Run.Status.Epoch+1)
@@ -148,7 +147,7 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 	err := r.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		run.Status.ReportBytes = o.Report.Bytes
 		recovery.RecordFinish(run, at)
-		run.Status.FallbackDue = recovery.FallbackDue(run)
+		run.Status.FallbackCause = recovery.FallbackCause(run)
 		if archive, none := action.ResultOf[archived](r.Env, run, recovery.JobArchive); none == nil {
 			recovery.RecordArchived(run, archive.err, at)
 		} else if run.DeletionTimestamp == nil && !o.Report.Final {

@@ -210,7 +210,7 @@ func TestImportedClusterComesBackWithoutGit(t *testing.T) {
 	w.stopGit()
 	w.replace()
 	run := w.succeeds(w.start("morning", v1beta1.OperationRebuild, lastVerified))
-	if p := run.Status.Pinned.Point; p == nil || p.Verified || run.Status.Pinned.Commit != w.good {
+	if !strings.Contains(recovery.PointNote(run), "never verified") || run.Status.Pinned.Commit != w.good {
 		t.Errorf("the run used %+v", run.Status.Pinned)
 	}
 	if points := w.planNow().Status.Points; len(points) != 2 || !points[0].Verified || points[0].Run != "morning" {
@@ -264,11 +264,8 @@ func TestFallback(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		bad := w.breakCommit()
-		run := w.succeeds(w.start("run", v1beta1.OperationRebuild, w.scheduled))
-		if p := run.Status.Pinned; p.Commit != w.good || p.Skipped == nil || p.Skipped.Commit != bad || p.Skipped.Author == "" || !strings.Contains(p.Skipped.Message, "state/all.yaml") {
-			t.Errorf("the run pinned %+v and skipped %+v", p, p.Skipped)
-		}
-		if last := w.planNow().Status.LastRun; last.Point != run.Status.Pinned.Point.Name {
+		run := w.fallsBack(w.start("run", v1beta1.OperationRebuild, w.scheduled), bad[:12]+` by \w.*state/all.yaml`)
+		if last := w.planNow().Status.LastRun; last.Point != run.Status.Pinned.Point {
 			t.Errorf("the plan has %+v", last)
 		}
 		if notes := w.report(run).Notes; len(notes) == 0 || !strings.Contains(notes[0], bad[:12]) {
@@ -282,7 +279,7 @@ func TestFallback(t *testing.T) {
 		name := w.start("run", v1beta1.OperationRebuild, w.scheduled)
 		w.retries(name)
 		w.clock.Step(time.Minute)
-		if p := w.succeeds(name).Status.Pinned; p.Skipped == nil || p.Skipped.Commit != "" || p.Origin.Ref == "commit" {
+		if p := w.fallsBack(name, "cannot be fetched").Status.Pinned; p.Ref == "commit" {
 			t.Errorf("the run pinned %+v", p)
 		}
 	})
@@ -291,14 +288,14 @@ func TestFallback(t *testing.T) {
 		w.verifiedAndDown()
 		bad := w.pushCrash()
 		first := w.failsWith(w.start("run", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonNotApplied)
-		if due := first.Status.FallbackDue; due == nil || due.Commit != bad {
+		if due := first.Status.FallbackDue(); due == nil || due.Commit != bad {
 			t.Fatalf("due is %+v", due)
 		}
 		repeat := func(s *v1beta1.RecoveryRunSpec) {
 			s.Schedule = first.Spec.Schedule.DeepCopy()
-			s.Skipped = first.Status.FallbackDue
+			s.Skipped = first.Status.FallbackDue()
 		}
-		if s := w.failsWith(w.start("repeated", v1beta1.OperationRebuild, repeat), v1beta1.ReasonNotApplied).Status; s.Pinned.Commit != w.good || s.FallbackDue != nil {
+		if s := w.failsWith(w.start("repeated", v1beta1.OperationRebuild, repeat), v1beta1.ReasonNotApplied).Status; s.Pinned.Commit != w.good || s.FallbackCause != "" {
 			t.Errorf("the repetition has %+v", s)
 		}
 		w.engine.applyErr = nil

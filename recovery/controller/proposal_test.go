@@ -50,7 +50,7 @@ func TestProposalAsksTheCluster(t *testing.T) {
 			run.Spec = v1beta1.RecoveryRunSpec{
 				PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild,
 				Expect:   v1beta1.Expectation{ClusterUID: inc.UID},
-				Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", OutageSince: since},
+				Proposal: &v1beta1.Proposal{Name: "prod", UID: "policy-uid", OutageSince: since},
 			}
 			w.must(w.store.Store.Create(t.Context(), run))
 			done := w.finish("run")
@@ -82,7 +82,7 @@ func TestProposalForALostRegion(t *testing.T) {
 	run.Spec = v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover, Failover: takesOver(v1beta1.OperationFailover),
 		Expect:   v1beta1.Expectation{ClusterUID: inc.UID, State: v1beta1.ExpectDead},
-		Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", OutageSince: since},
+		Proposal: &v1beta1.Proposal{Name: "prod", UID: "policy-uid", OutageSince: since},
 	}
 	w.must(w.store.Store.Create(t.Context(), run))
 	w.until("run", "a manual fence", recovery.AskedUnfenced)

@@ -75,7 +75,7 @@ func TestPolicyWaitsForTheHelper(t *testing.T) {
 	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover, Failover: takesOver(v1beta1.OperationFailover),
 		Expect:   v1beta1.Expectation{ClusterUID: inc.UID, State: v1beta1.ExpectDead},
-		Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: policy.UID, OutageSince: since},
+		Proposal: &v1beta1.Proposal{Name: "prod", UID: policy.UID, OutageSince: since},
 	}}
 	w.must(w.store.Store.Create(t.Context(), run))
 	w.engine.rehearseErr = fmt.Errorf("no helper: %w", &helper.UnavailableError{})

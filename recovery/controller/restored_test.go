@@ -80,7 +80,7 @@ func TestEarlierAuthorsArePinned(t *testing.T) {
 	w.until("march", "the start", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Pinned != nil && run.Status.Pinned.Commit != ""
 	})
-	if got := w.run("march").Status.Pinned.EarlierAuthors; !slices.Equal(got, []string{"CN=Ada Lovelace,O=Example", "bob"}) {
+	if got := w.run("march").Status.Pinned.PlanAuthors; !slices.Equal(got, []string{"CN=Ada Lovelace,O=Example", "bob"}) {
 		t.Errorf("the run has the earlier authors %q", got)
 	}
 }

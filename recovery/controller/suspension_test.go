@@ -373,7 +373,7 @@ func TestFailoverAndSuspension(t *testing.T) {
 		w.git.Instead(nil)
 		_, name := w.outage(toStandby)
 		p := w.succeeds(name).Status.Pinned
-		if p.Point != nil || p.Suspension == nil || p.RenderDigest != w.run("warm").Status.Pinned.RenderDigest {
+		if p.Point != "" || p.Suspension == nil || p.RenderDigest != w.run("warm").Status.Pinned.RenderDigest {
 			t.Errorf("the run pinned %+v", p)
 		}
 	})

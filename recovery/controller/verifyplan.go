@@ -116,7 +116,7 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 func renderApplied(
 	ctx context.Context, renderer *rendering.Renderer, run *v1beta1.RecoveryRun, points *point.Library,
 ) (*rendering.Result, error) {
-	if run.Status.Pinned.Point != nil && points != nil {
+	if run.Status.Pinned.Point != "" && points != nil {
 		stored := *renderer
 		stored.Points = points
 		if m, err := stored.Render(ctx, run, run.Status.Pinned.Commit); err == nil {

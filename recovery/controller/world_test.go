@@ -520,6 +520,7 @@ type scripted struct {
 	record func(*unstructured.Unstructured) // changes what a switch applies
 
 	charts []gitops.ChartPin
+	origin report.Origin
 	frozen []gitops.FrozenRelease
 	pinned []gitops.SourcePin
 	asked  engine.RenderRequest // request of the last rendering
@@ -574,7 +575,7 @@ func (s *scripted) Render(_ context.Context, request engine.RenderRequest) (*eng
 	}
 	r := &engine.Rendered{
 		Commit: gocmp.Or(s.commit, strings.Repeat("a", 40)), Digest: s.digest, ClusterDigest: gocmp.Or(s.clusterDigest, "cluster"), RebuildDigest: s.digest + "/" + gocmp.Or(s.clusterDigest, "cluster"), Waves: 2, Cluster: sources(request.ClusterName),
-		Charts: s.charts, Frozen: s.frozen, Sources: s.pinned, Drilled: s.drilled,
+		Charts: s.charts, Frozen: s.frozen, Sources: s.pinned, Drilled: s.drilled, Origin: s.origin,
 	}
 	for i := range s.objects {
 		u := &unstructured.Unstructured{}

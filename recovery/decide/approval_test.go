@@ -17,7 +17,7 @@ func asking(o *recovery.Observation) {
 	recovery.Current(o.Run).Name = v1beta1.PhaseApproval
 	o.Run.Status.Pinned.Plan.Teardown.Policy = v1beta1.TeardownNeedsApproval
 	o.Run.Spec.RequestedBy = "ada"
-	o.Run.Status.Approval = &v1beta1.ApprovalRecord{Digest: recovery.ApprovalDigest(o.Run), TargetUID: o.Run.Status.Previous.UID}
+	o.Run.Status.Approval = &v1beta1.ApprovalRecord{Digest: recovery.ApprovalDigest(o.Run)}
 	o.Cluster = alive(string(o.Run.Status.Previous.UID))
 }
 
@@ -26,7 +26,7 @@ func approvedBy(user string, changes ...func(*v1beta1.RunApproval)) change {
 	return func(o *recovery.Observation) {
 		a := v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Name: "yes-" + user}}
 		a.Spec = v1beta1.RunApprovalSpec{
-			RunRef: v1beta1.RunReference{Name: o.Run.Name}, Digest: o.Run.Status.Approval.Digest, TargetUID: string(o.Run.Status.Approval.TargetUID), ApprovedBy: user,
+			RunRef: v1beta1.RunReference{Name: o.Run.Name}, Digest: o.Run.Status.Approval.Digest, ApprovedBy: user,
 		}
 		for _, change := range changes {
 			change(&a)
@@ -64,7 +64,7 @@ func TestApproval(t *testing.T) {
 		"the requester":               {[]change{approvedBy("ada")}, recovery.Wait, "yes-ada does not count: ada requested the run"},
 		"the same in capitals":        {[]change{approvedBy("ADA")}, recovery.Wait, "ADA requested the run"},
 		"another digest":              {[]change{approvedBy("grace", func(a *v1beta1.RunApproval) { a.Spec.Digest = "sha256:0" })}, recovery.Wait, "it does not match what the run is about to do"},
-		"another cluster":             {[]change{approvedBy("grace", func(a *v1beta1.RunApproval) { a.Spec.TargetUID = "x" })}, recovery.Wait, "another cluster (UID x"},
+		"another cluster":             {[]change{approvedBy("grace"), otherPrevious, asking}, recovery.Wait, "it does not match"},
 		"expired":                     {[]change{approvedBy("grace", func(a *v1beta1.RunApproval) { a.Spec.ExpiresAt = &expired })}, recovery.Wait, "expired at"},
 		"not yet expired":             {[]change{approvedBy("grace", func(a *v1beta1.RunApproval) { a.Spec.ExpiresAt = &later })}, recovery.TakeApproval, ""},
 		"being deleted":               {[]change{approvedBy("grace", func(a *v1beta1.RunApproval) { a.DeletionTimestamp = &later })}, recovery.Wait, "being deleted"},
@@ -158,4 +158,8 @@ func TestHoldInAFailover(t *testing.T) {
 			t.Errorf("answered %t: %+v", answered, d)
 		}
 	}
+}
+
+func otherPrevious(o *recovery.Observation) {
+	o.Run.Spec.Expect.ClusterUID, o.Run.Status.Previous.UID = "x", "x"
 }

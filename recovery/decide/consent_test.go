@@ -17,7 +17,7 @@ const bot = "system:serviceaccount:ci:bot"
 func scheduledBy(user string) change {
 	return func(o *recovery.Observation) {
 		o.Run.Spec.RequestedBy = "system:serviceaccount:refloat-system:refloat-scheduler"
-		o.Run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "nightly", ChangedBy: user}
+		o.Run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "nightly", Authors: []string{user}}
 	}
 }
 
@@ -31,7 +31,7 @@ func promotedFromQA(o *recovery.Observation) {
 }
 
 func planChangedBy(user string) change {
-	return func(o *recovery.Observation) { o.Run.Status.Pinned.ChangedBy = user }
+	return func(o *recovery.Observation) { o.Run.Status.Pinned.PlanAuthors = []string{user} }
 }
 
 func promotedBy(user string) change {
@@ -41,11 +41,11 @@ func promotedBy(user string) change {
 // restoredBy makes a user the last author of the plan and the schedule, as a restore does.
 func restoredBy(user string) change {
 	return func(o *recovery.Observation) {
-		if p := o.Run.Status.Pinned; p.ChangedBy != "" {
-			p.ChangedBy, p.EarlierAuthors = user, []string{p.ChangedBy}
+		if p := o.Run.Status.Pinned; p.PlanAuthors != nil {
+			p.PlanAuthors = slices.Insert(p.PlanAuthors, 0, user)
 		}
 		if s := o.Run.Spec.Schedule; s != nil {
-			s.ChangedBy, s.EarlierAuthors = user, []string{s.ChangedBy}
+			s.Authors = slices.Insert(s.Authors, 0, user)
 		}
 	}
 }

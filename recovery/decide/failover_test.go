@@ -212,8 +212,8 @@ func at(d time.Duration) func(*recovery.Observation) {
 // yes adds an approval that lets the run continue without a fence.
 func yes(change func(*v1beta1.RunApproval)) func(*recovery.Observation) {
 	return func(o *recovery.Observation) {
-		digest, target := o.Run.Status.Failover.Waiver.Digest, o.Run.Status.Previous.UID
-		a := v1beta1.RunApproval{Spec: v1beta1.RunApprovalSpec{Digest: digest, TargetUID: string(target), ApprovedBy: "ada", Reason: "unplugged", Unfenced: true}}
+		digest := o.Run.Status.Failover.WaiverDigest
+		a := v1beta1.RunApproval{Spec: v1beta1.RunApprovalSpec{Digest: digest, ApprovedBy: "ada", Reason: "unplugged", Unfenced: true}}
 		if change != nil {
 			change(&a)
 		}
@@ -292,7 +292,7 @@ func TestDecideFailover(t *testing.T) {
 		"a no":                      {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, no), recovery.Wait, "it is a rejection"},
 		"a plain yes":               {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.Unfenced = false })), recovery.Wait, "it was given without --unfenced"},
 		"a yes to another action":   {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.Digest = "x" })), recovery.Wait, "it does not match"},
-		"a yes for another cluster": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.TargetUID = "x" })), recovery.Wait, "another cluster"},
+		"a yes for another cluster": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(nil), otherPrevious, asked), recovery.Wait, "it does not match"},
 		"a late yes":                {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.ExpiresAt = &metav1.Time{Time: t0} })), recovery.Wait, "expired"},
 		"a yes to oneself":          {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, secondPerson, yes(nil)), recovery.Wait, "ada requested the run"},
 		"nothing to delete":         {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Run.Status.Previous, o.Cluster = nil, recovery.Cluster{} }), recovery.Advance, "answered 200 OK"},

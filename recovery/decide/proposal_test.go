@@ -17,7 +17,7 @@ import (
 // proposal makes the run one that a policy requested for the cluster that it would delete.
 func proposal(o *recovery.Observation) {
 	o.Run.Spec.Proposal = &v1beta1.Proposal{
-		PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", OutageSince: metav1.NewMicroTime(t0), NeedsApproval: true,
+		Name: "prod", UID: "policy-uid", OutageSince: metav1.NewMicroTime(t0), NeedsApproval: true,
 	}
 }
 
@@ -66,7 +66,7 @@ func TestAnotherClusterIsThere(t *testing.T) {
 }
 
 func TestOutageOverSays(t *testing.T) {
-	p := &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", OutageSince: metav1.NewMicroTime(t0)}
+	p := &v1beta1.Proposal{Name: "prod", UID: "policy-uid", OutageSince: metav1.NewMicroTime(t0)}
 	policy := func(change func(*v1beta1.FailoverPolicy)) *v1beta1.FailoverPolicy {
 		f := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
 		f.Status.Outages = []v1beta1.Outage{{ClusterUID: "old", Since: metav1.NewMicroTime(t0)}}

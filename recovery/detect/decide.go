@@ -152,7 +152,7 @@ func Decide(o Observation) Decision {
 	if (d.Action == Rest || d.Action == Request) && repeats(o) {
 		d.Action = Repeat
 		d.Message = fmt.Sprintf("run %s could not bring up commit %.12s, so the last verified recovery point is used",
-			o.Failed.Name, o.Failed.Status.FallbackDue.Commit)
+			o.Failed.Name, o.Failed.Status.FallbackDue().Commit)
 	}
 	if how, changed := resolution(o, verdict); changed && d.Action == Rest {
 		d.Action, d.Message = Resolve, how

@@ -1,6 +1,7 @@
 package detect
 
 import (
+	"fmt"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,12 +20,18 @@ func RunFor(o Observation, plan *v1beta1.RecoveryPlan, reason string) *v1beta1.R
 			Expect: v1beta1.Expectation{Cluster: plan.Spec.Cluster.Name, ClusterUID: outage.ClusterUID},
 			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason),
 			Proposal: &v1beta1.Proposal{
-				PolicyRef: v1beta1.PolicyReference{Name: policy.Name}, UID: policy.UID,
+				Name: policy.Name, UID: policy.UID,
 				OutageSince:   outage.Since,
 				NeedsApproval: !o.Automatic(),
-				Evidence:      Evidence(o),
 			},
 		},
+	}
+	for _, s := range Evidence(o) {
+		line := fmt.Sprintf("Signal %s was %s since %s", s.Name, s.State, s.Since.UTC().Format(time.RFC3339))
+		if s.Message != "" {
+			line += ": " + s.Message
+		}
+		run.Spec.Proposal.Evidence = append(run.Spec.Proposal.Evidence, Clip(line))
 	}
 	if to := policy.Spec.Action.To; policy.Spec.Action.Operation == v1beta1.FailoverToStandby && to != nil {
 		run.Spec.Operation = v1beta1.OperationFailover
@@ -48,7 +55,7 @@ func RepetitionOf(o Observation, reason string) *v1beta1.RecoveryRun {
 		ObjectMeta: nextRun(policy, outage, first.PlanRef.Name),
 		Spec: v1beta1.RecoveryRunSpec{
 			PlanRef: first.PlanRef, Operation: first.Operation, Expect: first.Expect, Failover: first.Failover,
-			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason), Proposal: proposal, Skipped: failed.Status.FallbackDue.DeepCopy(),
+			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason), Proposal: proposal, Skipped: failed.Status.FallbackDue(),
 		},
 	}
 }

@@ -64,7 +64,7 @@ type Rendered struct {
 	// Author is as in source.Snapshot.
 	Author string
 	// Origin is where the commit came from and who signed it.
-	Origin *v1beta1.CommitOrigin
+	Origin report.Origin
 	// SignedBy are the verified signatures.
 	SignedBy []source.Signature
 	// Digest is for the workload manifests, ClusterDigest for the cluster's.

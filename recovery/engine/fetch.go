@@ -5,10 +5,8 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // Access is the content of the Secrets that a plan's source refers to.
@@ -52,11 +50,10 @@ func fetchOptions(request RenderRequest, cacheDir string, now func() time.Time) 
 	return o
 }
 
-func originOf(s *source.Snapshot) *v1beta1.CommitOrigin {
-	origin := &v1beta1.CommitOrigin{From: bounded(s.From, 4096), Ref: bounded(s.Ref, 512)}
+func originOf(s *source.Snapshot) report.Origin {
+	origin := report.Origin{From: bounded(s.From, 4096), Ref: bounded(s.Ref, 512)}
 	if !s.FetchedAt.IsZero() {
-		at := metav1.NewTime(s.FetchedAt)
-		origin.FetchedAt = &at
+		origin.FetchedAt = new(s.FetchedAt.UTC())
 	}
 	for _, signature := range s.SignedBy {
 		origin.SignedBy = append(origin.SignedBy, bounded(signature.String(), 1024))

@@ -96,7 +96,7 @@ func TestRenderReportsTheOrigin(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if o := rendered.Origin; o.From != repository || o.Ref != "refs/heads/main" || !o.FetchedAt.Time.Equal(now.Now()) {
+	if o := rendered.Origin; o.From != repository || o.Ref != "refs/heads/main" || !o.FetchedAt.Equal(now.Now()) {
 		t.Errorf("origin %+v", o)
 	}
 	if !strings.Contains(strings.Join(rendered.Warnings, "\n"), dead) {

@@ -30,7 +30,7 @@ func Fence(o recovery.Observation) recovery.Decision {
 
 // LateFence asks a user once the time limit of the fence has passed. The run keeps trying to fence.
 func LateFence(o recovery.Observation, d recovery.Decision) *recovery.Decision {
-	if f := o.Run.Status.Failover; d.Action != recovery.Wait || f.Fence != v1beta1.FenceStarted || f.Waiver != nil {
+	if f := o.Run.Status.Failover; d.Action != recovery.Wait || f.Fence != v1beta1.FenceStarted || f.WaiverDigest != "" {
 		return nil
 	}
 	message := fmt.Sprintf("fencing did not end within %s; it waits for %s", text.Duration(recovery.FenceTimeout(o.Run)), d.Waiting)
@@ -84,7 +84,6 @@ func unreachable(o recovery.Observation) recovery.Decision {
 
 // unfenced keeps trying to fence, and waits for a user to let the run continue without a fence.
 func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
-	asked := o.Run.Status.Failover.Waiver
 	if d.Action == recovery.Advance || d.Action == recovery.Fail {
 		return d // the fence succeeded, or has to stop
 	}
@@ -113,7 +112,7 @@ func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
 	if len(refused) > 0 {
 		waiting += " (" + recovery.Some(refused) + ")"
 	}
-	return recovery.Decision{Action: recovery.Wait, Waiting: waiting, Since: asked.RequestedAt.Time, Again: 5 * recovery.LookAgain}
+	return recovery.Decision{Action: recovery.Wait, Waiting: waiting, Since: recovery.AskedAt(o.Run), Again: 5 * recovery.LookAgain}
 }
 
 // whyNotUnfenced returns why an approval does not let the run continue without a fence; empty if it
@@ -122,20 +121,19 @@ func whyNotUnfenced(o recovery.Observation, a *v1beta1.RunApproval) string {
 	if !a.Spec.Unfenced {
 		return "it was given without --unfenced"
 	}
-	return cmp.Or(consent.Mismatch(recovery.AwaitedApproval(o.Run), a, o.Now), consent.WhyNotBy(o.Run, a.Spec.ApprovedBy), o.Unproven)
+	return cmp.Or(consent.Mismatch(o.Run.Status.Failover.WaiverDigest, a, o.Now), consent.WhyNotBy(o.Run, a.Spec.ApprovedBy), o.Unproven)
 }
 
 // RecordAskUnfenced records that the fence failed, and what a user has to approve.
 func RecordAskUnfenced(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	sum := sha256.Sum256([]byte("unfenced\n" + recovery.ApprovalDigest(run)))
-	run.Status.Failover.Waiver = &v1beta1.FenceWaiver{Digest: "sha256:" + hex.EncodeToString(sum[:]), RequestedAt: *recovery.Micro(now)}
+	run.Status.Failover.WaiverDigest = "sha256:" + hex.EncodeToString(sum[:])
 	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonUnfenced, message)
 }
 
 // RecordUnfenced lets the run continue without a fence after a user approved that.
 func RecordUnfenced(run *v1beta1.RecoveryRun, a *v1beta1.RunApproval, now time.Time) {
-	f := run.Status.Failover
-	f.Fence, f.Waiver.ApprovedBy, f.Waiver.Reason = v1beta1.FenceWaived, a.Spec.ApprovedBy, a.Spec.Reason
+	run.Status.Failover.Fence = v1beta1.FenceWaived
 	message := fmt.Sprintf("NOT fenced; %s let the run continue: %s", a.Spec.ApprovedBy, a.Spec.Reason)
 	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonUnfenced, message)
 	recovery.RecordAdvance(run, message, now)

@@ -52,7 +52,6 @@ type Point struct {
 	Ref string `json:"ref,omitempty"`
 	// These are as in v1beta1.PinnedInputs.
 	Commit  string                 `json:"commit"`
-	Charts  []v1beta1.PinnedChart  `json:"charts,omitempty"`
 	Sources []v1beta1.PinnedSource `json:"sources,omitempty"`
 	// Restored is what the verified cluster got. Data is what was known of the data of the plan's cluster at Time;
 	// a drill does not set it. A point that has Data and is not verified is a copy: see Library.AddData.

@@ -24,6 +24,7 @@ func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 		r.Loss, r.Drilled, r.Exposure = earlier.Loss, earlier.Drilled, earlier.Exposure
 		r.History, r.Unread = earlier.History, earlier.Unread
 		r.Checks, r.Data = earlier.Checks, earlier.Data
+		r.Origin, r.CommitTime = earlier.Origin, earlier.CommitTime
 	}
 	if s.Loss != nil {
 		r.LossUnknown = s.Loss.Unreadable
@@ -72,15 +73,18 @@ func (r *Report) asked(run *v1beta1.RecoveryRun) {
 	}
 	r.Schedule, r.Proposal = run.Spec.Schedule.DeepCopy(), run.Spec.Proposal.DeepCopy()
 	if a := run.Status.Approval; a != nil {
-		r.Approval = &Approval{RequestedAt: a.RequestedAt.UTC(), By: a.ApprovedBy, At: timeOf(a.ApprovedAt), Reason: a.Reason}
+		r.Approval = &Approval{By: a.ApprovedBy, At: timeOf(a.ApprovedAt), Reason: a.Reason}
 		r.Approval.Consequences = run.Status.Consequences
+		if phase := recovery.Entered(run, v1beta1.PhaseApproval); phase != nil {
+			r.Approval.RequestedAt = phase.StartedAt.UTC()
+		}
 	}
 	r.HoldsOverridden, r.Blockers = run.Status.OverriddenHolds, run.Status.Blockers
 }
 
 func (r *Report) outcome(run *v1beta1.RecoveryRun) {
 	s := run.Status
-	r.Outcome, r.DownSince = s.Outcome, timeOf(s.DownSince)
+	r.Outcome, r.DownSince = recovery.OutcomeOf(run), timeOf(s.DownSince)
 	r.Result, r.Failure = recovery.ResultOf(run), s.Failure.DeepCopy()
 	if s.StartedAt != nil && recovery.RecoveredAt(run) != nil {
 		took := recovery.RecoveryTime(run).Seconds()
@@ -109,14 +113,10 @@ func (r *Report) pinned(run *v1beta1.RecoveryRun) {
 		return
 	}
 	r.Commit, r.RenderDigest = s.Pinned.Commit, s.Pinned.RenderDigest
-	if s.Pinned.CommitTime != nil {
-		at := s.Pinned.CommitTime.UTC()
-		r.CommitTime = &at
-		if s.StartedAt != nil {
-			r.CommitAgeSeconds = new(max(s.StartedAt.Sub(at).Seconds(), 0))
-		}
+	r.Sources = s.Pinned.Sources
+	if r.CommitTime != nil && s.StartedAt != nil {
+		r.CommitAgeSeconds = new(max(s.StartedAt.Sub(*r.CommitTime).Seconds(), 0))
 	}
-	r.Charts, r.Sources, r.Origin = s.Pinned.Charts, s.Pinned.Sources, s.Pinned.Origin.DeepCopy()
 	if limit := s.Pinned.Plan.Objective.RecoveryTime; limit != nil {
 		r.Objective = &Objective{RecoveryTimeSeconds: limit.Seconds(), Met: recovery.InTime(run)}
 	}

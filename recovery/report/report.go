@@ -44,9 +44,8 @@ type Report struct {
 	Commit           string                 `json:"commit,omitempty"`
 	CommitTime       *time.Time             `json:"commitTime,omitempty"`
 	CommitAgeSeconds *float64               `json:"commitAgeSeconds,omitempty"`
-	Origin           *v1beta1.CommitOrigin  `json:"origin,omitempty"`
+	Origin           Origin                 `json:"origin,omitzero"`
 	RenderDigest     string                 `json:"renderDigest,omitempty"`
-	Charts           []v1beta1.PinnedChart  `json:"charts,omitempty"`
 	Sources          []v1beta1.PinnedSource `json:"sources,omitempty"`
 	Simulated        bool                   `json:"simulated,omitempty"`
 	// Retried is the failed run whose cluster this run continued.
@@ -97,6 +96,16 @@ type Report struct {
 	Unread []manifests.Warning `json:"unread,omitempty"`
 	// Truncated describes what was left out to limit the size of the report.
 	Truncated string `json:"truncated,omitempty"`
+}
+
+// Origin is the source of a commit and its signatures.
+type Origin struct {
+	// From is the URL of the repository or mirror, and Ref the reference that pointed to the commit.
+	From      string     `json:"from,omitempty"`
+	Ref       string     `json:"ref,omitempty"`
+	FetchedAt *time.Time `json:"fetchedAt,omitempty"`
+	// SignedBy lists the signatures that were verified.
+	SignedBy []string `json:"signedBy,omitempty"`
 }
 
 // Objective is the recovery-time objective and whether it was met.

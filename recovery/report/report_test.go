@@ -174,14 +174,13 @@ func TestFromConfigMapRefuses(t *testing.T) {
 // TestOriginInReport checks that the report contains the age of the commit and who signed it.
 func TestOriginInReport(t *testing.T) {
 	run := finishedRun()
-	made, fetched := metav1.NewTime(t0.Add(-26*time.Hour)), metav1.NewTime(t0.Add(-25*time.Hour))
-	run.Status.Pinned.CommitTime = &made
-	run.Status.Pinned.Origin = &v1beta1.CommitOrigin{
+	made, fetched := t0.Add(-26*time.Hour), t0.Add(-25*time.Hour)
+	origin := Origin{
 		From: "https://mirror.example.com/fleet.git", Ref: "refs/heads/main", FetchedAt: &fetched,
 		SignedBy: []string{"commit signed by dev@example.com, SHA256:abc (SSH)"},
 	}
-	built := Build(run, nil)
-	if o := built.Origin; o == nil || o.Ref != "refs/heads/main" || !o.FetchedAt.Equal(&fetched) || len(o.SignedBy) != 1 {
+	built := Build(run, &Report{Origin: origin, CommitTime: &made})
+	if o := built.Origin; o.Ref != "refs/heads/main" || !o.FetchedAt.Equal(fetched) || len(o.SignedBy) != 1 {
 		t.Fatalf("origin %+v", o)
 	}
 	var text bytes.Buffer
@@ -207,12 +206,10 @@ func TestRequestInReport(t *testing.T) {
 	run.Spec.RequestedBy, run.Spec.Overrides = "ada", []v1beta1.Override{v1beta1.OverrideHolds}
 	run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "nightly", Nominal: "2026-11-23T09:00", Due: at(0), ReadyBy: &metav1.Time{Time: t0.Add(time.Hour)}}
 	s := &run.Status
-	s.Approval = &v1beta1.ApprovalRecord{RequestedAt: at(2), ApprovedBy: "grace", ApprovedAt: &approved, Reason: "seen"}
+	s.Approval = &v1beta1.ApprovalRecord{ApprovedBy: "grace", ApprovedAt: &approved, Reason: "seen"}
 	s.OverriddenHolds = []v1beta1.OverriddenHold{{Name: "fair", Reason: "trade fair", Until: new(metav1.NewTime(t0.Add(time.Hour)))}}
 	s.Phases[0].Paused = &metav1.Duration{Duration: 9 * time.Second}
-	made := metav1.NewTime(t0.Add(-26 * time.Hour))
-	s.Pinned.CommitTime = &made
-	r := Build(run, nil)
+	r := Build(run, &Report{CommitTime: new(t0.Add(-26 * time.Hour))})
 	if r.RequestedBy != "ada" || r.Schedule.Name != "nightly" || !r.Schedule.ReadyBy.Time.Equal(t0.Add(time.Hour)) || r.Approval.By != "grace" || r.Approval.Reason != "seen" ||
 		len(r.Overrides) != 1 || r.HoldsOverridden[0].Reason != "trade fair" || r.Phases[0].StoodStillSeconds != 9 ||
 		*r.CommitAgeSeconds != 26*3600 || !r.RequestedAt.Equal(t0.Add(-time.Minute)) {

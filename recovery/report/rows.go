@@ -64,9 +64,9 @@ func (r *Report) RequestRows() []Row {
 		add("ready by", apiTimestamp(s.ReadyBy))
 	}
 	if p := r.Proposal; p != nil {
-		add("by policy", fmt.Sprintf("%s, for an outage since %s", p.PolicyRef.Name, timestamp(&p.OutageSince.Time)))
+		add("by policy", fmt.Sprintf("%s, for an outage since %s", p.Name, timestamp(&p.OutageSince.Time)))
 		for _, e := range p.Evidence {
-			add("evidence", signalLine(e))
+			add("evidence", e)
 		}
 	}
 	if a := r.Approval; a != nil && a.At != nil {
@@ -93,13 +93,15 @@ func (r *Report) SourceRows() []Row {
 	if r.CommitAgeSeconds != nil {
 		committed.Note = Seconds(*r.CommitAgeSeconds) + " before the run"
 	}
-	rows := []Row{{Name: "commit", Value: r.Commit}, committed}
-	if o := r.Origin; o != nil {
-		rows = append(rows, Row{Name: "from", Value: o.From}, Row{Name: "ref", Value: o.Ref})
-		rows = append(rows, Row{Name: "fetched", Value: apiTimestamp(o.FetchedAt)})
-		for _, signature := range o.SignedBy {
-			rows = append(rows, Row{Name: "signature", Value: signature})
-		}
+	rows := []Row{
+		{Name: "commit", Value: r.Commit},
+		committed,
+		{Name: "from", Value: r.Origin.From},
+		{Name: "ref", Value: r.Origin.Ref},
+		{Name: "fetched", Value: timestamp(r.Origin.FetchedAt)},
+	}
+	for _, signature := range r.Origin.SignedBy {
+		rows = append(rows, Row{Name: "signature", Value: signature})
 	}
 	rows = append(rows, Row{Name: "render digest", Value: r.RenderDigest})
 	return filled(append(rows, r.Exposure.Rows()...))
@@ -193,14 +195,6 @@ func apiTimestamp(t *metav1.Time) string {
 		return ""
 	}
 	return timestamp(&t.Time)
-}
-
-func signalLine(s v1beta1.SignalStatus) string {
-	line := fmt.Sprintf("%s was %s since %s", s.Name, s.State, timestamp(&s.Since.Time))
-	if s.Message != "" {
-		line += ": " + s.Message
-	}
-	return line
 }
 
 func holdLine(h v1beta1.OverriddenHold) string {

@@ -98,15 +98,12 @@ func (r *Report) head(b *bytes.Buffer) {
 }
 
 func (r *Report) charts(row func(name, value string)) {
-	for _, c := range r.Charts {
-		where := c.Repository
-		if c.Name != "" {
-			where += " " + c.Name
-		}
-		row("chart", fmt.Sprintf("%s %s (%s)", where, c.Version, c.Digest))
-	}
 	for _, s := range r.Sources {
-		row("source", fmt.Sprintf("%s %s (%s)", s.URL, s.Requested, s.Revision))
+		if s.Version != "" {
+			row("chart", fmt.Sprintf("%s %s (%s)", strings.TrimSpace(s.URL+" "+s.Chart), s.Version, s.Digest))
+		} else {
+			row("source", fmt.Sprintf("%s %s (%s)", s.URL, s.Requested, s.Revision))
+		}
 	}
 }
 

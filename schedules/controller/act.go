@@ -87,15 +87,16 @@ func (p *planPass) requestRun(ctx context.Context, d schedules.Decision) error {
 func (p *planPass) runFor(d schedules.Decision) *v1beta1.RecoveryRun {
 	due, schedule, plan := d.Due, p.schedule, p.plan
 	requested := &v1beta1.ScheduledTime{
-		Name:           schedule.Name,
-		UID:            schedule.UID,
-		ChangedBy:      schedule.Annotations[keys.AnnotationChangedBy],
-		Nominal:        due.Nominal.String(),
-		Due:            metav1.NewMicroTime(due.Start),
-		Concurrency:    schedules.Concurrency(&schedule.Spec),
-		Priority:       schedule.Spec.Priority,
-		Timetable:      schedule.Status.Timetable,
-		EarlierAuthors: v1beta1.EarlierAuthors(schedule.Annotations),
+		Name:        schedule.Name,
+		UID:         schedule.UID,
+		Nominal:     due.Nominal.String(),
+		Due:         metav1.NewMicroTime(due.Start),
+		Concurrency: schedules.Concurrency(&schedule.Spec),
+		Priority:    schedule.Spec.Priority,
+		Timetable:   schedule.Status.Timetable,
+	}
+	if schedule.Annotations[keys.AnnotationChangedBy] != "" { // an earlier author must not pass for the last one
+		requested.Authors = v1beta1.Authors(schedule.Annotations)
 	}
 	if !d.StartBy.IsZero() {
 		requested.StartBy = new(schedules.Micro(d.StartBy))

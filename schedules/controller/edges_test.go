@@ -2,6 +2,7 @@ package controller_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -278,12 +279,16 @@ func TestDrillAfterOneThatCannotCleanUp(t *testing.T) {
 }
 
 func TestRunNamesEarlierAuthors(t *testing.T) {
-	w := newWorld(t)
-	s := w.office(nil)
-	w.edit(s, func() { s.Annotations = map[string]string{keys.AnnotationEarlierAuthors: "ada"} })
-	w.at("19:00", s)
-	w.at("20:00", s)
-	if got := w.runs(1)[0].Spec.Schedule.EarlierAuthors; len(got) != 1 || got[0] != "ada" {
-		t.Errorf("the run has the earlier authors %q", got)
+	for last, want := range map[string][]string{"root": {"root", "ada"}, "": nil} {
+		w := newWorld(t)
+		s := w.office(nil)
+		w.edit(s, func() {
+			s.Annotations = map[string]string{keys.AnnotationChangedBy: last, keys.AnnotationEarlierAuthors: "ada"}
+		})
+		w.at("19:00", s)
+		w.at("20:00", s)
+		if got := w.runs(1)[0].Spec.Schedule.Authors; !slices.Equal(got, want) {
+			t.Errorf("the run has the authors %q, want %q", got, want)
+		}
 	}
 }

@@ -71,12 +71,10 @@ func TestDeletedRunsChangeNothing(t *testing.T) {
 	w.down["dev"] = true
 	w.at("1 8:00", s)
 	skipped := &v1beta1.SkippedCommit{Commit: "bad", Message: "it did not come up"}
-	for _, next := range []struct {
-		fallback *v1beta1.SkippedCommit
-		at       string
-	}{{skipped, "1 8:01"}, {nil, "1 8:06"}} {
+	for _, next := range []struct{ fallback, at string }{{skipped.Message, "1 8:01"}, {"", "1 8:06"}} {
 		runs := w.runs(1)
-		runs[0].Status.StartedAt, runs[0].Status.FallbackDue = new(metav1.NewMicroTime(w.clock.Now())), next.fallback
+		runs[0].Status.StartedAt, runs[0].Status.FallbackCause = new(metav1.NewMicroTime(w.clock.Now())), next.fallback
+		runs[0].Status.Pinned = &v1beta1.PinnedInputs{Commit: "bad"}
 		runs[0].Status.Target = &v1beta1.Incarnation{Name: "dev", UID: "made"}
 		w.refuse(runs, "TimedOut")
 		w.down["dev"] = false

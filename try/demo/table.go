@@ -48,7 +48,7 @@ func morningRemark(run *v1beta1.RecoveryRun, readyBy time.Time) string {
 		return ""
 	}
 	remark := "ready "
-	if p := run.Status.Pinned; p != nil && p.Skipped != nil {
+	if p := run.Status.Pinned; p != nil && p.Point != "" {
 		remark = "from the last recovery point; ready "
 	}
 	early := readyBy.Sub(run.Status.RecoveredAt.Time)

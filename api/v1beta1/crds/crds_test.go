@@ -239,14 +239,13 @@ func TestOperationIsAUnion(t *testing.T) {
 
 func TestApprovalIsImmutable(t *testing.T) {
 	refused := rulesOf(t, "RunApproval")
-	given := v1beta1.RunApprovalSpec{RunRef: v1beta1.RunReference{Name: "dev-1"}, Digest: "sha256:0", TargetUID: "uid", ApprovedBy: "grace"}
+	given := v1beta1.RunApprovalSpec{RunRef: v1beta1.RunReference{Name: "dev-1"}, Digest: "sha256:0", ApprovedBy: "grace"}
 	if errs := refused(given, given); len(errs) > 0 {
 		t.Errorf("as it was: %v", errs)
 	}
 	for name, change := range map[string]func(*v1beta1.RunApprovalSpec){
 		"run":      func(s *v1beta1.RunApprovalSpec) { s.RunRef.Name = "dev-2" },
 		"digest":   func(s *v1beta1.RunApprovalSpec) { s.Digest = "sha256:1" },
-		"cluster":  func(s *v1beta1.RunApprovalSpec) { s.TargetUID = "another" },
 		"approver": func(s *v1beta1.RunApprovalSpec) { s.ApprovedBy = "ada" },
 		"expiry":   func(s *v1beta1.RunApprovalSpec) { s.ExpiresAt = &metav1.Time{Time: time.Now()} },
 	} {

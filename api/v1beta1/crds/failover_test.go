@@ -115,7 +115,7 @@ func TestFailoverRequestValidation(t *testing.T) {
 // TestUnfencedNeedsReason checks that an approval without a fence requires a reason.
 func TestUnfencedNeedsReason(t *testing.T) {
 	refused := rulesOf(t, "RunApproval")
-	given := v1beta1.RunApprovalSpec{RunRef: v1beta1.RunReference{Name: "dev-1"}, Digest: "sha256:0", TargetUID: "uid", ApprovedBy: "grace", Unfenced: true}
+	given := v1beta1.RunApprovalSpec{RunRef: v1beta1.RunReference{Name: "dev-1"}, Digest: "sha256:0", ApprovedBy: "grace", Unfenced: true}
 	if len(refused(given, given)) == 0 {
 		t.Error("no reason is accepted")
 	}

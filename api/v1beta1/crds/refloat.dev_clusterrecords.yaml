@@ -623,17 +623,13 @@ spec:
                             description: Skipped is a commit that did not come up.
                               Further runs for this time use a recovery point instead.
                             properties:
-                              author:
-                                description: Author is the name in the commit. Git
-                                  does not check it.
-                                maxLength: 256
-                                type: string
                               commit:
                                 description: Commit is empty if it could not be fetched.
                                 maxLength: 64
                                 type: string
                               message:
-                                description: Message is the error.
+                                description: Message says why, and names the author
+                                  of the commit.
                                 maxLength: 1024
                                 type: string
                             required:

@@ -221,40 +221,18 @@ spec:
                 description: Proposal is set if a FailoverPolicy created the run.
                 properties:
                   evidence:
-                    description: Evidence is the result of each signal.
+                    description: Evidence tells the approver what each signal found.
                     items:
-                      description: SignalStatus is the result of one signal.
-                      properties:
-                        message:
-                          description: Message says what the last probe found.
-                          maxLength: 1024
-                          type: string
-                        name:
-                          description: Name of the signal.
-                          maxLength: 63
-                          type: string
-                        since:
-                          description: Since is when the signal changed to this state.
-                          format: date-time
-                          type: string
-                        state:
-                          description: State is Healthy, Failing, Silent or Unknown.
-                          enum:
-                          - Healthy
-                          - Failing
-                          - Silent
-                          - Unknown
-                          type: string
-                      required:
-                      - name
-                      - since
-                      - state
-                      type: object
+                      maxLength: 1024
+                      type: string
                     maxItems: 16
                     type: array
-                    x-kubernetes-list-map-keys:
-                    - name
-                    x-kubernetes-list-type: map
+                    x-kubernetes-list-type: atomic
+                  name:
+                    description: Name of the policy, in the namespace of the run.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
                   needsApproval:
                     description: NeedsApproval makes the run wait for approval, even
                       if the plan does not require it.
@@ -264,24 +242,12 @@ spec:
                       early, so does the run.
                     format: date-time
                     type: string
-                  policyRef:
-                    description: PolicyRef names the policy, in the namespace of the
-                      run.
-                    properties:
-                      name:
-                        description: Name of the policy.
-                        maxLength: 253
-                        minLength: 1
-                        type: string
-                    required:
-                    - name
-                    type: object
                   uid:
                     description: UID of the policy.
                     type: string
                 required:
+                - name
                 - outageSince
-                - policyRef
                 - uid
                 type: object
               reason:
@@ -310,11 +276,16 @@ spec:
               schedule:
                 description: Schedule is set if a schedule created the run.
                 properties:
-                  changedBy:
-                    description: ChangedBy is the user who last changed the schedule.
-                      This user cannot approve the run.
-                    maxLength: 1024
-                    type: string
+                  authors:
+                    description: |-
+                      Authors cannot approve the run. The first last changed the schedule, and the others did so before a restore
+                      of the management cluster. If the first is unknown, the list is empty and no one can approve the run.
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 17
+                    type: array
+                    x-kubernetes-list-type: atomic
                   concurrency:
                     description: Concurrency is the maximum number of runs of the
                       schedule at the same time. 0 means no limit.
@@ -325,16 +296,6 @@ spec:
                     description: Due is when the run must start.
                     format: date-time
                     type: string
-                  earlierAuthors:
-                    description: |-
-                      EarlierAuthors last changed the schedule before a restore of the management cluster. They
-                      cannot approve the run either.
-                    items:
-                      maxLength: 1024
-                      type: string
-                    maxItems: 16
-                    type: array
-                    x-kubernetes-list-type: atomic
                   name:
                     description: Name of the schedule, in the namespace of the run.
                     maxLength: 253
@@ -378,17 +339,12 @@ spec:
                   Skipped is set if a schedule or a policy repeats a run whose commit did not come up. This run uses the last
                   verified recovery point. For a rebuild, expect.clusterUID is the Cluster that the failed run left.
                 properties:
-                  author:
-                    description: Author is the name in the commit. Git does not check
-                      it.
-                    maxLength: 256
-                    type: string
                   commit:
                     description: Commit is empty if it could not be fetched.
                     maxLength: 64
                     type: string
                   message:
-                    description: Message is the error.
+                    description: Message says why, and names the author of the commit.
                     maxLength: 1024
                     type: string
                 required:
@@ -498,7 +454,7 @@ spec:
                     type: string
                   digest:
                     description: Digest of the plan, operation, commit, manifests
-                      and cluster to delete.
+                      and the UID of the Cluster to delete.
                     maxLength: 128
                     type: string
                   name:
@@ -509,18 +465,8 @@ spec:
                     description: Reason from the approval.
                     maxLength: 1024
                     type: string
-                  requestedAt:
-                    description: RequestedAt is when the run started to wait for approval.
-                    format: date-time
-                    type: string
-                  targetUID:
-                    description: TargetUID is the UID of the Cluster that the run
-                      deletes.
-                    type: string
                 required:
                 - digest
-                - requestedAt
-                - targetUID
                 type: object
               blockers:
                 description: Blockers that the run ignored.
@@ -932,32 +878,12 @@ spec:
                     - plan
                     - uid
                     type: object
-                  waiver:
-                    description: Waiver is set if the fence did not succeed, so that
-                      only a user can let the run continue.
-                    properties:
-                      approvedBy:
-                        description: ApprovedBy is the user who let the run continue.
-                        maxLength: 1024
-                        type: string
-                      digest:
-                        description: Digest that the RunApproval must have. It differs
-                          from that of the run's first approval.
-                        maxLength: 128
-                        type: string
-                      reason:
-                        description: Reason from the approval.
-                        maxLength: 1024
-                        type: string
-                      requestedAt:
-                        description: RequestedAt is when the run started to wait for
-                          the approval.
-                        format: date-time
-                        type: string
-                    required:
-                    - digest
-                    - requestedAt
-                    type: object
+                  waiverDigest:
+                    description: |-
+                      WaiverDigest is set if the fence did not succeed. A RunApproval with this digest lets the run continue, and the
+                      message of the phase Fence then says who gave it and why.
+                    maxLength: 128
+                    type: string
                 required:
                 - activeEpoch
                 - from
@@ -994,27 +920,12 @@ spec:
                 - phase
                 - reason
                 type: object
-              fallbackDue:
+              fallbackCause:
                 description: |-
-                  FallbackDue is the commit that did not come up, if the schedule or the policy is to use the last
-                  verified recovery point.
-                properties:
-                  author:
-                    description: Author is the name in the commit. Git does not check
-                      it.
-                    maxLength: 256
-                    type: string
-                  commit:
-                    description: Commit is empty if it could not be fetched.
-                    maxLength: 64
-                    type: string
-                  message:
-                    description: Message is the error.
-                    maxLength: 1024
-                    type: string
-                required:
-                - message
-                type: object
+                  FallbackCause says why the commit did not come up, if the schedule or the policy is to repeat the run from
+                  the last verified recovery point.
+                maxLength: 1024
+                type: string
               finishedAt:
                 description: FinishedAt is when the run ended.
                 format: date-time
@@ -1102,14 +1013,6 @@ spec:
                 format: int64
                 minimum: 0
                 type: integer
-              outcome:
-                description: Outcome of a finished drill.
-                enum:
-                - Succeeded
-                - Missed
-                - Failed
-                - Interrupted
-                type: string
               overriddenHolds:
                 description: OverriddenHolds lists holds that were in force when the
                   run deleted the cluster.
@@ -1185,52 +1088,6 @@ spec:
                     description: Borrowed names an existing cloud resource that the
                       provider changes for a drill and does not restore.
                     type: string
-                  changedBy:
-                    description: |-
-                      ChangedBy is the user who last changed spec.teardown of the plan whose cluster the run
-                      deletes, if recorded. This user cannot approve the run.
-                    maxLength: 1024
-                    type: string
-                  charts:
-                    description: Charts that were fetched. After a restart, the run
-                      uses the same digests.
-                    items:
-                      description: PinnedChart is a Helm chart that the manifests
-                        request, and the version that was fetched.
-                      properties:
-                        digest:
-                          description: Digest of the archive, as sha256:….
-                          maxLength: 128
-                          type: string
-                        manifest:
-                          description: Manifest is the digest of the OCI manifest.
-                          maxLength: 128
-                          type: string
-                        name:
-                          description: Name of the chart. It is empty if the repository
-                            is the chart itself.
-                          maxLength: 256
-                          type: string
-                        repository:
-                          description: Repository of the chart, as in the manifests.
-                          maxLength: 2048
-                          type: string
-                        requested:
-                          description: Requested version, range, tag or digest.
-                          maxLength: 256
-                          type: string
-                        version:
-                          description: Version that was fetched.
-                          maxLength: 256
-                          type: string
-                      required:
-                      - digest
-                      - repository
-                      - version
-                      type: object
-                    maxItems: 256
-                    type: array
-                    x-kubernetes-list-type: atomic
                   clusterDigest:
                     description: ClusterDigest is the SHA-256 of the rendered Cluster
                       API manifests.
@@ -1240,25 +1097,11 @@ spec:
                     description: Commit is the full hash.
                     maxLength: 64
                     type: string
-                  commitTime:
-                    description: CommitTime is when the commit was made.
-                    format: date-time
-                    type: string
                   compromisedSince:
                     description: CompromisedSince is the time from which the run trusts
                       neither Git nor the earlier cluster.
                     format: date-time
                     type: string
-                  earlierAuthors:
-                    description: |-
-                      EarlierAuthors last changed spec.teardown or the promoted commit before a restore of the
-                      management cluster. They cannot approve the run either.
-                    items:
-                      maxLength: 1024
-                      type: string
-                    maxItems: 16
-                    type: array
-                    x-kubernetes-list-type: atomic
                   fromPlan:
                     description: |-
                       FromPlan is a copy of the spec of the plan that a failover leaves, also if a drill only rehearses that. Its
@@ -1284,31 +1127,6 @@ spec:
                     description: Objects is the number of rendered objects.
                     format: int32
                     type: integer
-                  origin:
-                    description: Origin is the source of the commit and its signatures.
-                    properties:
-                      fetchedAt:
-                        description: FetchedAt is when the commit was fetched.
-                        format: date-time
-                        type: string
-                      from:
-                        description: From is the URL of the repository or mirror that
-                          the commit came from.
-                        maxLength: 4096
-                        type: string
-                      ref:
-                        description: Ref that pointed to the commit.
-                        maxLength: 512
-                        type: string
-                      signedBy:
-                        description: SignedBy lists the signatures that were verified.
-                        items:
-                          maxLength: 1024
-                          type: string
-                        maxItems: 2
-                        type: array
-                        x-kubernetes-list-type: atomic
-                    type: object
                   otherServers:
                     description: OtherServers are the private addresses of other clusters'
                       API servers, to which the pods of a drill cannot connect.
@@ -1323,6 +1141,16 @@ spec:
                       it until it ends.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
+                  planAuthors:
+                    description: |-
+                      PlanAuthors cannot approve the run. The first last changed spec.teardown of the plan whose cluster the run
+                      deletes. The others changed that plan before a restore of the management cluster.
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 17
+                    type: array
+                    x-kubernetes-list-type: atomic
                   planGeneration:
                     description: PlanGeneration is the generation of the plan that
                       was copied.
@@ -1332,25 +1160,11 @@ spec:
                     description: PlanUID is the UID of the plan that was copied.
                     type: string
                   point:
-                    description: Point is the recovery point that the commit, the
-                      charts and the paths of the plan come from.
-                    properties:
-                      commit:
-                        description: Commit of the point.
-                        maxLength: 64
-                        type: string
-                      name:
-                        description: Name of the point.
-                        maxLength: 25
-                        type: string
-                      verified:
-                        description: Verified is true if a cluster was made from the
-                          point and matched it.
-                        type: boolean
-                    required:
-                    - commit
-                    - name
-                    type: object
+                    description: |-
+                      Point names the recovery point that the commit, the charts and the paths of the plan come from. The
+                      condition FromRecoveryPoint says why.
+                    maxLength: 25
+                    type: string
                   promotedBy:
                     description: |-
                       PromotedBy is the user who last changed the promoted commit of the plan whose cluster the run
@@ -1363,6 +1177,11 @@ spec:
                       and a rebuild of the same manifests.
                     maxLength: 129
                     type: string
+                  ref:
+                    description: Ref that pointed to the commit. The report says where
+                      the commit came from, and who signed it.
+                    maxLength: 512
+                    type: string
                   renderDigest:
                     description: RenderDigest is the SHA-256 of the rendered workloads.
                     maxLength: 64
@@ -1373,58 +1192,48 @@ spec:
                       of Refloat, for example after an upgrade, and the run continued with the new manifests.
                     maxLength: 64
                     type: string
-                  skipped:
-                    description: Skipped is set if the run fell back to Point.
-                    properties:
-                      author:
-                        description: Author is the name in the commit. Git does not
-                          check it.
-                        maxLength: 256
-                        type: string
-                      commit:
-                        description: Commit is empty if it could not be fetched.
-                        maxLength: 64
-                        type: string
-                      message:
-                        description: Message is the error.
-                        maxLength: 1024
-                        type: string
-                    required:
-                    - message
-                    type: object
                   sources:
                     description: |-
-                      Sources are other Git repositories and OCI artifacts that were fetched. After a restart, the
+                      Sources are the charts, other Git repositories and OCI artifacts that were fetched. After a restart, the
                       run uses the same revisions. Remote files of kustomizations are listed, but downloaded again.
                     items:
                       description: |-
-                        PinnedSource is a repository or artifact that the manifests request, and the revision that was
+                        PinnedSource is a Helm chart, repository or artifact that the manifests request, and the revision that was
                         fetched.
                       properties:
+                        chart:
+                          description: Chart is the name of a chart. It is empty if
+                            the URL is the chart itself.
+                          maxLength: 256
+                          type: string
                         digest:
-                          description: Digest of the layer of the artifact.
+                          description: Digest of the archive of a chart, or of the
+                            layer of an artifact.
                           maxLength: 128
                           type: string
                         requested:
-                          description: Requested reference, such as "branch main"
-                            or "semver 1.x".
+                          description: Requested version or reference, such as "1.x"
+                            or "branch main".
                           maxLength: 512
                           type: string
                         revision:
                           description: 'Revision that was fetched: a commit, or the
-                            digest of the artifact''s manifest.'
+                            digest of an OCI manifest.'
                           maxLength: 128
                           type: string
                         url:
                           description: URL, as in the manifests.
                           maxLength: 2048
                           type: string
+                        version:
+                          description: Version that was fetched. Only charts have
+                            one.
+                          maxLength: 256
+                          type: string
                       required:
-                      - requested
-                      - revision
                       - url
                       type: object
-                    maxItems: 128
+                    maxItems: 384
                     type: array
                     x-kubernetes-list-type: atomic
                   suspension:

@@ -68,8 +68,9 @@ spec:
                 minLength: 1
                 type: string
               digest:
-                description: Digest of what the run is about to do. Copy it from status.approval.digest
-                  of the run.
+                description: |-
+                  Digest of what the run is about to do, and to which Cluster. Copy it from status.approval.digest of the run,
+                  or for unfenced from status.failover.waiverDigest.
                 maxLength: 128
                 minLength: 1
                 type: string
@@ -97,13 +98,6 @@ spec:
                 required:
                 - name
                 type: object
-              targetUID:
-                description: |-
-                  TargetUID is the UID of the Cluster that the run deletes. Copy it from
-                  status.approval.targetUID of the run.
-                maxLength: 128
-                minLength: 1
-                type: string
               unfenced:
                 description: |-
                   Unfenced lets a failover continue although its old cluster may still run. It requires a
@@ -113,7 +107,6 @@ spec:
             - approvedBy
             - digest
             - runRef
-            - targetUID
             type: object
             x-kubernetes-validations:
             - message: an approval is immutable; delete it and create another one

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -44,10 +42,10 @@ func Report(objects int) *report.Report {
 		Commit:       strings.Repeat("4f2a", 10),
 		CommitTime:   to(at(-7200)),
 		RenderDigest: strings.Repeat("9c", 32),
-		Origin: &v1beta1.CommitOrigin{
+		Origin: report.Origin{
 			From:      "https://git.example.com/fleet.git",
 			Ref:       "refs/heads/main",
-			FetchedAt: new(metav1.NewTime(at(1))),
+			FetchedAt: to(at(1)),
 			SignedBy:  []string{"commit signed by ada@example.com (SSH)"},
 		},
 		Waves: wavesOf(random, objects, at),

@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -77,7 +75,7 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		return err
 	}
 	j.Work.Put(work.KeyOf(o.Run, recovery.JobRender), f.Manifests)
-	if err := j.StoreInterim(ctx, o); err != nil {
+	if err := j.StoreInterim(ctx, o); err != nil && f.MustBeReported() {
 		return err
 	}
 	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
@@ -86,9 +84,9 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		p.FrozenSecret = frozen
 		p.OtherServers, p.Suspension = f.Located.Status.Pinned.OtherServers, f.Located.Status.Pinned.Suspension
 		p.ManagementUID, p.Unpromoted = f.Located.Status.Pinned.ManagementUID, f.Located.Status.Pinned.Unpromoted
-		if found := f.Located.Status.Pinned; found.Point != nil {
-			p.Plan, p.Point, p.Skipped = found.Plan, found.Point, found.Skipped
-			recovery.RecordPointUsed(run, now)
+		if found := f.Located.Status.Pinned; found.Point != "" {
+			p.Plan, p.Point = found.Plan, found.Point
+			recovery.RecordPointUsed(run, f.PointUse, now)
 		}
 		run.Status.Previous, run.Status.Compromised = f.Previous, f.Compromised
 		run.Status.Deletion.Objects = f.Deletes
@@ -107,7 +105,10 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		if recovery.NeedsApproval(run) {
 			run.Status.Consequences = f.Statement.ForRun(run).Lines()
 		}
-		summary := fmt.Sprintf("%s at commit %.12s%s", recovery.Extent(p), p.Commit, provenance(p.Origin))
+		summary := fmt.Sprintf("%s at commit %.12s", recovery.Extent(p), p.Commit)
+		for _, signature := range f.Manifests.Rendered.Origin.SignedBy {
+			summary += "; " + signature
+		}
 		recovery.RecordAdvance(run, strings.Join(append([]string{summary}, f.Warnings...), "; warning: "), now)
 	})
 	if err != nil {
@@ -130,13 +131,9 @@ func pinRendering(p *v1beta1.PinnedInputs, f *check.Result, drill bool) {
 			p.Borrowed = resource
 		}
 	}
-	p.Origin, p.HasFallback = rendered.Origin, f.HasFallback
+	p.HasFallback = f.HasFallback
 	f.Manifests.PinSources(p)
 	p.Objects, p.Waves = int32(f.Manifests.Packed.Objects()), int32(rendered.Waves)
-	if !rendered.CommitTime.IsZero() {
-		at := metav1.NewTime(rendered.CommitTime)
-		p.CommitTime = &at
-	}
 }
 
 // recordPlan stores the identity of the cluster in the store, and whose cluster it is, for the time in which no
@@ -254,16 +251,4 @@ func (j *Jobs) recordRender(ctx context.Context, o recovery.Observation) error {
 		"commit %.12s renders differently since Refloat restarted; the run continues with the new manifests",
 		rendered.Commit)
 	return nil
-}
-
-// provenance returns the end of the preflight's message: who signed the commit.
-func provenance(o *v1beta1.CommitOrigin) string {
-	if o == nil {
-		return ""
-	}
-	var text string
-	for _, signature := range o.SignedBy {
-		text += "; " + signature
-	}
-	return text
 }

@@ -72,11 +72,9 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 		UID:        o.Run.UID,
 		Operation:  o.Run.Spec.Operation,
 		Result:     recovery.ResultOf(o.Run),
-		Outcome:    status.Outcome,
+		Outcome:    recovery.OutcomeOf(o.Run),
 		FinishedAt: metav1.NewTime(status.FinishedAt.Time),
-	}
-	if used := status.Pinned.Point; used != nil {
-		plan.Status.LastRun.Point = used.Name
+		Point:      status.Pinned.Point,
 	}
 	if took := recovery.RecoveryTime(o.Run); took > 0 {
 		plan.Status.LastRun.RecoveryTime = text.Duration(took.Round(100 * time.Millisecond))

@@ -10,30 +10,34 @@ import (
 // mostCharts limits how many charts a run can pin in its status.
 const mostCharts = 256
 
-// each converts a list between the types of the API and of package gitops.
-func each[A, B any](list []A, convert func(A) B) []B {
-	var out []B
-	for _, item := range list {
-		out = append(out, convert(item))
-	}
-	return out
-}
-
-func pinnedChart(c gitops.ChartPin) v1beta1.PinnedChart    { return v1beta1.PinnedChart(c) }
-func chartPin(c v1beta1.PinnedChart) gitops.ChartPin       { return gitops.ChartPin(c) }
-func pinnedSource(s gitops.SourcePin) v1beta1.PinnedSource { return v1beta1.PinnedSource(s) }
-func sourcePin(s v1beta1.PinnedSource) gitops.SourcePin    { return gitops.SourcePin(s) }
-
-func refOf(origin *v1beta1.CommitOrigin) string {
-	if origin == nil {
-		return ""
-	}
-	return origin.Ref
-}
-
-// PinSources records the versions of the charts and of the other sources in p. It keeps the first origin
-// of the commit.
+// PinSources records the versions of the charts and of the other sources in p. It keeps the first reference.
 func (m *Result) PinSources(p *v1beta1.PinnedInputs) {
-	p.Origin = cmp.Or(p.Origin, m.Rendered.Origin)
-	p.Charts, p.Sources = each(m.Rendered.Charts, pinnedChart), each(m.Rendered.Sources, pinnedSource)
+	p.Ref, p.Sources = cmp.Or(p.Ref, m.Rendered.Origin.Ref), m.sources()
+}
+
+// sources returns the charts and the other sources that were fetched.
+func (m *Result) sources() (pins []v1beta1.PinnedSource) {
+	for _, c := range m.Rendered.Charts {
+		pins = append(pins, v1beta1.PinnedSource{
+			URL: c.Repository, Chart: c.Name, Requested: c.Requested, Version: c.Version, Revision: c.Manifest, Digest: c.Digest,
+		})
+	}
+	for _, s := range m.Rendered.Sources {
+		pins = append(pins, v1beta1.PinnedSource{URL: s.URL, Requested: s.Requested, Revision: s.Revision, Digest: s.Digest})
+	}
+	return pins
+}
+
+// splitPins is the reverse of Result.sources. Helm loads no chart without a version.
+func splitPins(pins []v1beta1.PinnedSource) (charts []gitops.ChartPin, others []gitops.SourcePin) {
+	for _, p := range pins {
+		if p.Version == "" {
+			others = append(others, gitops.SourcePin{URL: p.URL, Requested: p.Requested, Revision: p.Revision, Digest: p.Digest})
+			continue
+		}
+		charts = append(charts, gitops.ChartPin{
+			Repository: p.URL, Name: p.Chart, Requested: p.Requested, Version: p.Version, Manifest: p.Revision, Digest: p.Digest,
+		})
+	}
+	return charts, others
 }

@@ -18,7 +18,7 @@ func PinPoint(run *v1beta1.RecoveryRun, p *point.Point) *v1beta1.RecoveryRun {
 	run = run.DeepCopy()
 	pinned := run.Status.Pinned
 	pinned.Plan, pinned.Unpromoted = recovery.UsePoint(pinned.Plan, p.Spec), ""
-	pinned.Point = &v1beta1.PinnedPoint{Name: p.Name, Commit: p.Commit, Verified: p.Verified}
+	pinned.Point = p.Name
 	return run
 }
 
@@ -32,21 +32,21 @@ func (r Renderer) With(loaded *point.Point) *Renderer {
 // read the same commit from Git.
 func (r *Renderer) pinnedPoint(ctx context.Context, run *v1beta1.RecoveryRun) (*point.Point, error) {
 	used := run.Status.Pinned.Point
-	if used == nil || r.Points == nil || r.loaded != nil {
+	if used == "" || r.Points == nil || r.loaded != nil {
 		return r.loaded, nil
 	}
 	q, err := r.Query(ctx, run)
 	if err != nil {
 		return nil, err
 	}
-	q.Name = used.Name
+	q.Name = used
 	p, _, err := r.ChoosePoint(ctx, q)
 	return p, err
 }
 
 // Point returns the manifests of a run as a recovery point that is not verified.
 func (r *Renderer) Point(ctx context.Context, run *v1beta1.RecoveryRun, m *Result, at time.Time) (point.Point, error) {
-	if recovery.AfterAttack(run) && run.Status.Pinned.Point == nil { // the point would count as older than the attack
+	if recovery.AfterAttack(run) && run.Status.Pinned.Point == "" { // the point would count as older than the attack
 		return point.Point{}, errors.New("the plan is marked as compromised, so no recovery point is made from Git")
 	}
 	setting, err := r.setting(ctx, run, m)
@@ -59,12 +59,10 @@ func (r *Renderer) Point(ctx context.Context, run *v1beta1.RecoveryRun, m *Resul
 	}
 	spec := run.Status.Pinned.Plan
 	spec.Source.URL = m.Repository
-	pins := &v1beta1.PinnedInputs{}
-	m.PinSources(pins)
 	content, err := m.Rendered.Inputs(ctx, point.MaxInputs)
 	return point.Point{
 		ID: q.ID, Plan: q.Plan, Spec: spec, Run: run.Name, Time: at.UTC(), Inputs: content, Setting: setting,
-		Ref: refOf(m.Rendered.Origin), Commit: m.Rendered.Commit, Charts: pins.Charts, Sources: pins.Sources,
+		Ref: m.Rendered.Origin.Ref, Commit: m.Rendered.Commit, Sources: m.sources(),
 		CompromisedSince: recovery.CompromisedSince(run).UTC(),
 	}, err
 }
@@ -77,7 +75,7 @@ func (r *Renderer) setting(ctx context.Context, run *v1beta1.RecoveryRun, m *Res
 	}
 	if plan != nil {
 		s.Labels = plan.Labels
-		if run.Status.Pinned.Point != nil {
+		if run.Status.Pinned.Point != "" {
 			s.Spec = &plan.Spec
 		}
 	}

@@ -114,13 +114,12 @@ func (r *Renderer) request(
 		return request, err
 	}
 	if commit != "" {
-		request.Frozen, request.Ref = frozen, refOf(run.Status.Pinned.Origin)
-		request.Charts = each(run.Status.Pinned.Charts, chartPin)
-		request.Sources = each(run.Status.Pinned.Sources, sourcePin)
+		request.Frozen, request.Ref = frozen, run.Status.Pinned.Ref
+		request.Charts, request.Sources = splitPins(run.Status.Pinned.Sources)
 	}
 	if from != nil {
 		request.Replay, request.ReplayName, request.Commit, request.Ref = from.Inputs, from.Name, from.Commit, from.Ref
-		request.Charts, request.Sources = each(from.Charts, chartPin), each(from.Sources, sourcePin)
+		request.Charts, request.Sources = splitPins(from.Sources)
 	} else if request.Mirrors, err = r.Mirrors(ctx, run); err != nil {
 		return request, err
 	}
@@ -183,7 +182,7 @@ func checked(run *v1beta1.RecoveryRun, request engine.RenderRequest, rendered *e
 	if note := recovery.SuspensionNote(run); note != "" && m.Suspends(run) {
 		rendered.Warn(note)
 	}
-	if warning := cmp.Or(recovery.PointNote(run.Status.Pinned), recovery.UnpromotedWarning(run)); warning != "" {
+	if warning := cmp.Or(recovery.PointNote(run), recovery.UnpromotedWarning(run)); warning != "" {
 		rendered.Warn(warning)
 	}
 	return m, nil
@@ -221,7 +220,7 @@ func ClusterCreated(run *v1beta1.RecoveryRun) bool {
 func (r *Renderer) RenderAs(ctx context.Context, run, other *v1beta1.RecoveryRun) (*Result, error) {
 	as := run.DeepCopy()
 	pinned, from := as.Status.Pinned, other.Status.Pinned
-	pinned.Charts, pinned.Sources, pinned.Origin, pinned.FrozenSecret = from.Charts, from.Sources, from.Origin, ""
+	pinned.Sources, pinned.Ref, pinned.FrozenSecret = from.Sources, from.Ref, ""
 	frozen, err := r.thaw(ctx, other)
 	if err != nil {
 		return nil, err

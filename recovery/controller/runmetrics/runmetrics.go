@@ -63,11 +63,11 @@ func (c *Collector) Collect(to chan<- prometheus.Metric) {
 	}
 	for i := range runs.Items {
 		run, policy := &runs.Items[i], ""
-		if recovery.AwaitedApproval(run) == nil {
+		if recovery.AwaitedDigest(run) == "" {
 			continue
 		}
 		if run.Spec.Proposal != nil {
-			policy = run.Spec.Proposal.PolicyRef.Name
+			policy = run.Spec.Proposal.Name
 		}
 		to <- prometheus.MustNewConstMetric(awaitingApproval, prometheus.GaugeValue, 1, run.Namespace, run.Spec.PlanRef.Name, run.Name, policy)
 	}

@@ -33,12 +33,12 @@ func TestAwaitingApproval(t *testing.T) {
 	run := func(name string, approval *v1beta1.ApprovalRecord) v1beta1.RecoveryRun {
 		r := v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
 		r.Spec.PlanRef.Name, r.Status.Approval = "prod", approval
-		r.Spec.Proposal = &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "watch"}}
+		r.Spec.Proposal = &v1beta1.Proposal{Name: "watch"}
 		return r
 	}
 	registry := prometheus.NewPedanticRegistry()
 	registry.MustRegister(New(cached{runs: []v1beta1.RecoveryRun{
-		run("automatic", nil), run("waiting", &v1beta1.ApprovalRecord{}), run("approved", &v1beta1.ApprovalRecord{ApprovedAt: recovery.Micro(time.Now())}),
+		run("automatic", nil), run("waiting", &v1beta1.ApprovalRecord{Digest: "a"}), run("approved", &v1beta1.ApprovalRecord{ApprovedAt: recovery.Micro(time.Now())}),
 	}}))
 	families, err := registry.Gather()
 	if err != nil || len(families) != 1 {

@@ -28,7 +28,7 @@ func proposeAndWithdraw(t *testing.T, w *world) {
 		t.Errorf("the run is %+v", spec)
 	case spec.Proposal == nil || !spec.Proposal.NeedsApproval || spec.Expect.ClusterUID != "uid-prod" || spec.Proposal.UID != p.UID:
 		t.Errorf("the proposal is %+v", spec.Proposal)
-	case len(spec.Proposal.Evidence) != 1 || spec.Proposal.Evidence[0].Message != "connection refused":
+	case len(spec.Proposal.Evidence) != 1 || !strings.HasSuffix(spec.Proposal.Evidence[0], ": connection refused"):
 		t.Errorf("the evidence is %+v", spec.Proposal.Evidence)
 	case !spec.Proposal.OutageSince.Equal(&p.Status.LastOutage().Since):
 		t.Errorf("the outage began at %s, the run says %s", p.Status.LastOutage().Since, spec.Proposal.OutageSince)
@@ -104,7 +104,7 @@ func TestSilence(t *testing.T) {
 		p := w.healthyPolicy(nil)
 		w.set("prod", cut)
 		w.until(p, "requested", requested)
-		if e := w.runs(1)[0].Spec.Proposal.Evidence[0]; e.State != v1beta1.SignalFailing || strings.Contains(e.Message, "127.0.0.1") {
+		if e := w.runs(1)[0].Spec.Proposal.Evidence[0]; !strings.Contains(e, "was Failing") || strings.Contains(e, "127.0.0.1") {
 			t.Errorf("the evidence is %+v", e)
 		}
 	})
@@ -153,7 +153,7 @@ func TestAutomaticNeedsTwoSignals(t *testing.T) {
 		report(metav1.ConditionFalse, v1beta1.SignalFailing)
 		w.until(p, "requested", requested)
 		proposal := w.runs(1)[0].Spec.Proposal
-		if proposal.NeedsApproval || len(proposal.Evidence) != 2 || proposal.Evidence[1].State != v1beta1.SignalFailing {
+		if proposal.NeedsApproval || len(proposal.Evidence) != 2 || !strings.Contains(proposal.Evidence[1], "was Failing") {
 			t.Errorf("the proposal is %+v", proposal)
 		}
 	})

@@ -202,7 +202,7 @@ func (r *Reconciler) failedRun(ctx context.Context, o *detect.Observation) error
 	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: o.Policy.Namespace, Name: outage.Run}, run); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read run %s: %w", outage.Run, err)
 	}
-	if s := run.Status; requestedFor(o.Policy, outage, run) && s.FallbackDue != nil && s.FinishedAt != nil && s.Target != nil {
+	if s := run.Status; requestedFor(o.Policy, outage, run) && s.FallbackCause != "" && s.FinishedAt != nil && s.Target != nil {
 		o.Failed = run
 	}
 	return nil

@@ -20,7 +20,7 @@ func TestInTheWay(t *testing.T) {
 	since := metav1.NewMicroTime(time.Date(2026, 12, 22, 3, 0, 0, 0, time.UTC))
 	later := metav1.NewMicroTime(since.Add(time.Hour))
 	proposal := func(uid string, at metav1.MicroTime) *v1beta1.Proposal {
-		return &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: types.UID(uid), OutageSince: at}
+		return &v1beta1.Proposal{Name: "prod", UID: types.UID(uid), OutageSince: at}
 	}
 	for name, c := range map[string]struct {
 		recorded  string

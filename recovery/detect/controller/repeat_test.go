@@ -20,7 +20,7 @@ func repeatAfterTheOutage(t *testing.T, w *world) {
 	w.until(p, "over", over)
 	failed := &w.runs(1)[0]
 	failed.Status.FinishedAt, failed.Status.Target = new(metav1.NowMicro()), &v1beta1.Incarnation{Name: "prod", UID: "left"}
-	failed.Status.FallbackDue = &v1beta1.SkippedCommit{Commit: "bad", Message: "it crashes"}
+	failed.Status.Pinned, failed.Status.FallbackCause = &v1beta1.PinnedInputs{Commit: "bad"}, "it crashes"
 	w.must(w.c.Status().Update(t.Context(), failed))
 	w.until(p, "repeated", func(p *v1beta1.FailoverPolicy) bool { return p.Status.LastOutage().Run != failed.Name })
 	second := &v1beta1.RecoveryRun{}

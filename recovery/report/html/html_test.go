@@ -78,8 +78,8 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	r.Approval.By, r.Approval.Reason = evil, evil
 	r.Schedule = &v1beta1.ScheduledTime{Name: evil, Nominal: evil}
 	r.HoldsOverridden = []v1beta1.OverriddenHold{{Name: evil, Reason: evil}}
-	r.Origin = &v1beta1.CommitOrigin{From: evil, Ref: evil, SignedBy: []string{evil}}
-	r.Charts, r.Sources = []v1beta1.PinnedChart{{Repository: evil, Name: evil, Requested: evil, Version: evil, Digest: evil}}, []v1beta1.PinnedSource{{URL: evil, Requested: evil, Revision: evil, Digest: evil}}
+	r.Origin = report.Origin{From: evil, Ref: evil, SignedBy: []string{evil}}
+	r.Sources = []v1beta1.PinnedSource{{URL: evil, Chart: evil, Requested: evil, Version: evil, Digest: evil}, {Revision: evil}}
 	r.Retried = &v1beta1.RetriedRun{Name: evil, Phase: evil, StartedAt: metav1.NewMicroTime(reporttest.T0.Add(-time.Hour))}
 	r.Failure = &v1beta1.Failure{Phase: evil, Reason: evil, Message: evil}
 	r.Phases[0].Name, r.Phases[1].Message = evil, evil

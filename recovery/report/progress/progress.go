@@ -69,7 +69,7 @@ func Outcome(run *v1beta1.RecoveryRun) string {
 			message = succeeded.Message
 		}
 		how := "failed"
-		if run.Status.Outcome == v1beta1.DrillInterrupted {
+		if recovery.OutcomeOf(run) == v1beta1.DrillInterrupted {
 			how = "interrupted"
 		}
 		if f := run.Status.Failure; f != nil && shownInPhase(run, f) {

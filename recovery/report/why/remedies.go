@@ -156,7 +156,7 @@ func (by adviser) withdrawn(run *v1beta1.RecoveryRun) []string {
 	}
 	return []string{
 		"nothing, if the cluster answers",
-		"see the current state of the policy that started the run: " + by.refloat("get", "policies "+p.PolicyRef.Name),
+		"see the current state of the policy that started the run: " + by.refloat("get", "policies "+p.Name),
 	}
 }
 

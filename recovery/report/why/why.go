@@ -122,7 +122,7 @@ func (by adviser) succeeded(run *v1beta1.RecoveryRun, a Answer) Answer {
 		}
 		a.Do = append(a.Do, what+by.refloat("report", run.Name))
 	}
-	if note := recovery.PointNote(run.Status.Pinned); note != "" {
+	if note := recovery.PointNote(run); note != "" {
 		a.Cause += "; " + note
 	}
 	if note := recovery.SuspensionNote(run); note != "" {
@@ -275,7 +275,7 @@ func (a *Answer) OfferPoint(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan
 		return
 	}
 	i := slices.IndexFunc(plan.Status.Points, func(p v1beta1.RecoveryPoint) bool { return p.Verified && !p.Suspect })
-	if i >= 0 && (run.Status.Pinned == nil || run.Status.Pinned.Point == nil) {
+	if i >= 0 && (run.Status.Pinned == nil || run.Status.Pinned.Point == "") {
 		rebuild := adviserOf(run, namespace).refloat("rebuild", plan.Name, "--last-verified")
 		a.Do = append(a.Do, fmt.Sprintf("or use commit %.12s, which was verified last: %s", plan.Status.Points[i].Commit, rebuild))
 	}

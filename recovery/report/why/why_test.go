@@ -209,7 +209,7 @@ func TestExplain(t *testing.T) {
 		"a drill stays": {fails(in(drill, v1beta1.PhaseCleanup), "TimedOut", "Cleanup did not end within 30m"), why.Failed, "30m", "Cluster dev of the drill may still exist", "blocks the deletion"},
 		"a defect":      {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "InternalError", "bug in Refloat (index out of range); the log has details"), why.Failed, "bug in Refloat", "", "this is a bug in Refloat"},
 		"no fence": {waits(takesOver(v1beta1.PhaseFence, func(run *v1beta1.RecoveryRun) {
-			run.Status.Failover.Waiver = &v1beta1.FenceWaiver{}
+			run.Status.Failover.WaiverDigest = "a"
 		}), "a decision, because Cluster dev could not be fenced"), why.Waiting, "could not be fenced", "continues when this is done", "refloat run approve dev-1 --unfenced"},
 		"a fence":                     {waits(takesOver(v1beta1.PhaseFence, nil), "Cluster API to delete Cluster dev"), why.Waiting, "to delete Cluster dev", "otherwise Refloat asks for your decision in", ""},
 		"a switch hook":               {fails(takesOver(v1beta1.PhaseSwitch, nil), "HookFailed", "hook switch-dns answers 500"), why.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
@@ -254,7 +254,7 @@ func TestWrongKubeconfigOfAStandby(t *testing.T) {
 func withdrawnProposal(reason string) *v1beta1.RecoveryRun {
 	run := in(rebuild, v1beta1.PhaseApproval)
 	run.Status.Target = nil
-	run.Spec.Proposal = &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "keep-up"}}
+	run.Spec.Proposal = &v1beta1.Proposal{Name: "keep-up"}
 	return fails(run, reason, "the cluster answers")
 }
 
@@ -335,7 +335,7 @@ func TestNoLimitInThePast(t *testing.T) {
 	late := t0.Add(1000 * time.Hour)
 	asks := takesOver(v1beta1.PhaseFence, func(run *v1beta1.RecoveryRun) {
 		recovery.RecordWaiting(run, recovery.Decision{Waiting: "the hook of the fence"}, t0) // with a limit
-		run.Status.Failover.Waiver = &v1beta1.FenceWaiver{}
+		run.Status.Failover.WaiverDigest = "a"
 	})
 	for _, now := range []time.Time{t0, late} {
 		if a := why.Explain(asks, now, "fleet"); a.Until != nil || strings.Contains(a.Next, "fails") {
