@@ -116,6 +116,8 @@ type Observation struct {
 	Report StoredReport
 	// PlanInformed is true if the plan's status has this run's result, or the plan is gone.
 	PlanInformed bool
+	// ResultAwaited is true if a schedule or a policy has yet to record the result of this finished run.
+	ResultAwaited bool
 }
 
 // Shard is the controller for a run.
@@ -137,6 +139,8 @@ type OtherPlan struct {
 	Runs []*v1beta1.RecoveryRun
 	// Cluster is the active cluster of the plan. Silent is why it is unknown.
 	Cluster Cluster
+	// Known is what the record of that cluster says about it.
+	Known v1beta1.KnownIncarnation
 	// Outage is true while a FailoverPolicy reports that it is down.
 	Outage bool
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -66,6 +67,13 @@ func RecordRuns(entry *v1beta1.ScheduleRecord, plan string, runs []v1beta1.Recov
 	return news
 }
 
+// Lacks reports whether RecordRuns has yet to add a finished run to an entry.
+func Lacks(entry *v1beta1.ScheduleRecord, run *v1beta1.RecoveryRun, now time.Time) bool {
+	after := entry.DeepCopy()
+	RecordRuns(after, run.Spec.PlanRef.Name, []v1beta1.RecoveryRun{*run}, now)
+	return !equality.Semantic.DeepEqual(entry, after)
+}
+
 // recordResult stores how the run of a scheduled time ended.
 func recordResult(transition *v1beta1.Transition, run *v1beta1.RecoveryRun) {
 	s := &run.Status
@@ -86,7 +94,6 @@ func resultOf(run *v1beta1.RecoveryRun) v1beta1.TransitionResult {
 	s := &run.Status
 	oldData := func(c metav1.Condition) bool { return c.Reason == v1beta1.ReasonDataTooOld }
 	missed := run.Spec.Operation == v1beta1.OperationDrill && meta.IsStatusConditionFalse(s.Conditions, v1beta1.ConditionObjectiveMet)
-	stopped := run.Spec.Cancel != nil || run.DeletionTimestamp != nil
 	switch {
 	case s.Failure == nil && !missed:
 		return v1beta1.TransitionSucceeded
@@ -96,7 +103,7 @@ func resultOf(run *v1beta1.RecoveryRun) v1beta1.TransitionResult {
 		return v1beta1.TransitionTooSlow
 	case s.Failure.Reason == v1beta1.ReasonHeld, s.FallbackCause != "":
 		return v1beta1.TransitionYielded
-	case s.StartedAt == nil, stopped, s.Failure.Reason == v1beta1.ReasonCancelled:
+	case s.StartedAt == nil, run.Spec.Cancel != nil, s.Failure.Reason == v1beta1.ReasonCancelled:
 		return v1beta1.TransitionAborted
 	}
 	return v1beta1.TransitionFailed

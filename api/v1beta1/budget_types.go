@@ -130,10 +130,6 @@ type TeardownSlot struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Cluster string `json:"cluster"`
-	// TakenAt is when the run took the slot.
-	//
-	// +required
-	TakenAt metav1.MicroTime `json:"takenAt"`
 	// DeletedAt is when the run recorded the deletion, if known.
 	//
 	// +optional

@@ -198,11 +198,11 @@ type KnownIncarnation struct {
 
 // FailedCommit is a commit that a rebuild or drill failed with.
 type FailedCommit struct {
-	// Commit is the full hash.
+	// Commit is the full hash. It is empty after the drill of a second plan, which can have other manifests at that commit.
 	//
-	// +required
+	// +optional
 	// +kubebuilder:validation:MaxLength=64
-	Commit string `json:"commit"`
+	Commit string `json:"commit,omitempty"`
 	// Digest identifies the manifests of the commit. Another commit can have the same.
 	//
 	// +optional
@@ -230,7 +230,7 @@ type FailedCommit struct {
 
 // Has reports whether the failure is about this commit, or about the same manifests in another one.
 func (f *FailedCommit) Has(commit, digest string) bool {
-	return f.Commit == commit || digest != "" && f.Digest == digest
+	return commit != "" && f.Commit == commit || digest != "" && f.Digest == digest
 }
 
 // IsAbout is Has for the inputs of a run. A recovery point can have the same commit with other charts or
@@ -426,18 +426,38 @@ type PendingFailover struct {
 	//
 	// +required
 	Run RunIdentity `json:"run"`
-	// StartedAt is when that run started.
+	// StartedAt is when that run started, or the one that it continued.
 	//
 	// +required
 	StartedAt metav1.MicroTime `json:"startedAt"`
-	// ClusterDigest identifies the Cluster API manifests of the cluster that takes over.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=256
-	ClusterDigest string `json:"clusterDigest"`
-	// Untouched is true if earlier runs left that cluster alone. It is false if an earlier, unfinished
-	// failover may have created it or sent users to it.
+	// ClusterDigest identifies the Cluster API manifests of the cluster that takes over. It is empty if no run may
+	// continue with that cluster, because it was replaced or deleted.
 	//
 	// +optional
-	Untouched bool `json:"untouched,omitempty"`
+	// +kubebuilder:validation:MaxLength=256
+	ClusterDigest string `json:"clusterDigest,omitempty"`
+	// ClusterUID is the UID of the Cluster that the failed run created or found.
+	//
+	// +optional
+	ClusterUID types.UID `json:"clusterUID,omitempty"`
+	// Stage says what became of the cluster that takes over.
+	//
+	// +optional
+	Stage FailoverStage `json:"stage,omitempty"`
 }
+
+// FailoverStage says what an unfinished failover did to the cluster that takes over.
+//
+// +kubebuilder:validation:Enum=Begun;Untouched;Touched;CommitFailed
+type FailoverStage string
+
+const (
+	// StageBegun means that earlier runs left the cluster alone, and the last one has not recorded its end.
+	StageBegun FailoverStage = "Begun"
+	// StageUntouched means that all runs left the cluster alone.
+	StageUntouched FailoverStage = "Untouched"
+	// StageTouched means that a run may have created the cluster or sent users to it.
+	StageTouched FailoverStage = "Touched"
+	// StageCommitFailed means that the commit did not come up, and a policy may continue from a recovery point.
+	StageCommitFailed FailoverStage = "CommitFailed"
+)

@@ -151,11 +151,27 @@ type Outage struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run,omitempty"`
-	// Untouched is true if the outage ended before that run changed anything.
+	// Result is how that run ended. It is empty until then. Only after Failed does the policy make another attempt.
+	//
+	// +optional
+	Result AttemptResult `json:"result,omitempty"`
+	// Untouched is true if that run or the outage ended before the run changed anything.
 	//
 	// +optional
 	Untouched bool `json:"untouched,omitempty"`
 }
+
+// AttemptResult is how the run of a policy ended.
+//
+// +kubebuilder:validation:Enum=Succeeded;Failed;Cancelled
+type AttemptResult string
+
+// How the run of a policy can end. One that a user rejected or deleted is cancelled.
+const (
+	AttemptSucceeded AttemptResult = "Succeeded"
+	AttemptFailed    AttemptResult = "Failed"
+	AttemptCancelled AttemptResult = "Cancelled"
+)
 
 // Proposal is the reason why a policy created a run.
 type Proposal struct {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	apiequality "k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -15,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/record"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -53,7 +54,6 @@ func standbyCreatable(ctx context.Context, s *Subject) []Finding {
 // findStandby finds the cluster that takes over, if it exists: a matching standby, or the cluster of an
 // unfinished failover, which this one continues.
 func findStandby(ctx context.Context, s *Subject) []Finding {
-	run := s.run
 	var err error
 	if s.Target, err = standby(ctx, s); err == nil && s.Target == nil {
 		return nil
@@ -69,27 +69,50 @@ func findStandby(ctx context.Context, s *Subject) []Finding {
 	if fault == nil || fault.Reason != v1beta1.ReasonStandbyDiffers && fault.Reason != v1beta1.ReasonStandbyNotReady {
 		return failure(err)
 	}
-	failed, readErr := s.Active.OpenedBy(ctx, run)
+	pending, uid, readErr := unfinishedFailover(ctx, s)
 	if readErr != nil {
 		return failure(readErr)
 	}
-	_, obs, readErr := s.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
-	if readErr != nil {
-		return failure(readErr)
-	}
-	if s.Target, s.Retried = queue.Completes(run, failed, s.Manifests.Rendered.ClusterDigest, obs); s.Target == nil {
-		s.badCommit = recovery.AsFault(err).Reason == v1beta1.ReasonStandbyDiffers // it may still match its last point
+	if uid == "" {
+		s.Target = nil
+		s.badCommit = fault.Reason == v1beta1.ReasonStandbyDiffers // it may still match its last point
 		return failure(err)
 	}
+	return failure(continueFailover(ctx, s, pending, uid))
+}
+
+// unfinishedFailover returns the failover that a run completes, and the UID of the Cluster that it left, if any.
+func unfinishedFailover(ctx context.Context, s *Subject) (v1beta1.PendingFailover, types.UID, error) {
+	pending, err := s.Active.Unfinished(ctx, s.run)
+	if err != nil || pending.Cluster == "" {
+		return pending, "", err
+	}
+	_, obs, err := s.Observe(ctx, s.run, pending.Cluster)
+	return pending, record.Continues(pending, s.Manifests.Rendered.ClusterDigest, obs), err
+}
+
+// continueFailover makes the Cluster that a failed failover left the target of the run.
+func continueFailover(ctx context.Context, s *Subject, pending v1beta1.PendingFailover, uid types.UID) error {
+	known, err := s.record(ctx)
+	if err != nil {
+		return err
+	}
+	simulated := s.Target != nil && s.Target.Simulated
+	s.Target = &v1beta1.Incarnation{
+		Name: pending.Cluster, UID: uid, KubeSystemUID: known.IncarnationOf(uid).KubeSystemUID, Simulated: simulated,
+	}
+	s.Retried = &v1beta1.RetriedRun{Name: pending.Run.Name, StartedAt: pending.StartedAt, Phase: v1beta1.PhaseProvision}
+
+	// The passwords that charts have generated are deleted with their run. Without it, the cluster gets new ones.
+	failed, err := record.FindRun(ctx, s.Reader, s.run.Namespace, pending.Run)
+	if failed == nil || failed.Status.Failure == nil || failed.Status.Pinned == nil {
+		return err
+	}
+	s.Retried.Phase = failed.Status.Failure.Phase
 	if failed.Status.Pinned.FrozenSecret != "" && failed.Status.Pinned.Commit == s.Manifests.Rendered.Commit {
-		if s.Manifests, err = s.Renderer.RenderAs(ctx, run, failed); err != nil {
-			return failure(err)
-		}
+		s.Manifests, err = s.Renderer.RenderAs(ctx, s.run, failed)
 	}
-	if obs.UID != s.Target.UID {
-		return failure(&capi.IdentityChangedError{Object: "Cluster " + obs.Incarnation.String(), Want: s.Target.UID, Got: obs.UID})
-	}
-	return nil
+	return err
 }
 
 // standby returns the cluster that takes over if it already exists; nil if it has to be created.

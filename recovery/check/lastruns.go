@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // commitCameUp blocks a commit that a rebuild or drill could not bring up, and warns if none has succeeded for too long.
@@ -17,8 +19,8 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 		return drilledLately(s.plan, s.now)
 	}
 	known, err := s.record(ctx)
-	found := failure(err)
-	failed, m := known.FailedCommit, s.Manifests.Rendered
+	failed, formerErr := record.FailedCommit(ctx, s.Access, &known, s.plan)
+	found, m := failure(cmp.Or(err, formerErr)), s.Manifests.Rendered
 	if failed != nil && s.run.Status.Pinned.Point != "" && failed.Digest != m.RebuildDigest {
 		failed = nil // see FailedCommit.IsAbout
 	}
@@ -26,12 +28,12 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 	if failed == nil || !failed.Has(m.Commit, m.RebuildDigest) {
 		return append(found, drilledLately(s.plan, s.now)...)
 	}
-	same := ""
-	if failed.Commit != m.Commit {
+	commit, same := cmp.Or(failed.Commit, m.Commit), ""
+	if commit != m.Commit {
 		same = ", which has the same manifests"
 	}
 	message := fmt.Sprintf("run %s could not bring up commit %.12s%s, %s: %s",
-		failed.Run, failed.Commit, same, verdict.Ago(s.now, failed.FinishedAt.Time), failed.Message)
+		failed.Run, commit, same, verdict.Ago(s.now, failed.FinishedAt.Time), failed.Message)
 	return append(found, blocker(message, "fix it, or test it again with refloat drill")...)
 }
 

@@ -130,8 +130,8 @@ func (c *Checker) checkRepetition(ctx context.Context, run *v1beta1.RecoveryRun,
 
 // onlyOpenFailover keeps a policy from starting a new failover after a user has completed or undone the failed one.
 func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1beta1.RecoveryRun) error {
-	opened, err := c.Active.OpenedBy(ctx, run)
-	if err != nil || opened != nil && opened.Status.FallbackCause != "" {
+	pending, err := c.Active.Unfinished(ctx, run)
+	if err != nil || pending.Stage == v1beta1.StageCommitFailed {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonOutageOver,

@@ -9,7 +9,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // headLimit limits the request to each remote. It is short, because a run from a recovery point does not need Git.
@@ -74,16 +73,9 @@ func likeStandby(ctx context.Context, s *Subject) (*v1beta1.GitOpsSuspension, *r
 // notLeftByFailover returns a Fault if the run can continue a failed failover on the cluster. That suspends GitOps, which
 // is needed even if the cluster matches: it may follow the commit that failed.
 func notLeftByFailover(ctx context.Context, s *Subject) error {
-	failed, err := s.Active.OpenedBy(ctx, s.run)
-	if err != nil {
+	pending, uid, err := unfinishedFailover(ctx, s)
+	if err != nil || uid == "" {
 		return err
 	}
-	_, obs, err := s.Observe(ctx, s.run, s.Target.Name)
-	if err != nil {
-		return err
-	}
-	if target, _ := queue.Completes(s.run, failed, s.Manifests.Rendered.ClusterDigest, obs); target == nil {
-		return nil
-	}
-	return recovery.Faultf(v1beta1.ReasonStandbyDiffers, "GitOps is not suspended in the cluster that run %s left", failed.Name)
+	return recovery.Faultf(v1beta1.ReasonStandbyDiffers, "GitOps is not suspended in the cluster that run %s left", pending.Run.Name)
 }

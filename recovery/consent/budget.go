@@ -84,7 +84,7 @@ func CountBudget(b *v1beta1.TeardownBudget, facts BudgetFacts, now time.Time) v1
 	s := *b.Status.DeepCopy()
 	s.ObservedGeneration, s.Slots = b.Generation, nil
 	for _, slot := range b.Status.Slots {
-		slot = seenSlot(slot, facts)
+		slot = seenSlot(slot, facts.Runs[slot.UID], now)
 		if !slot.Finished || slot.DeletedAt != nil && now.Before(slot.DeletedAt.Add(budgetSpan)) {
 			s.Slots = append(s.Slots, slot)
 		}
@@ -114,17 +114,16 @@ func RecordBudgetFault(b *v1beta1.TeardownBudget, fault *recovery.Fault, now tim
 	})
 }
 
-// seenSlot updates a slot from its run. If the run no longer exists, the slot counts as a deletion
-// at the time when it was taken, because it is unknown whether there was one.
-func seenSlot(slot v1beta1.TeardownSlot, facts BudgetFacts) v1beta1.TeardownSlot {
+// seenSlot updates a slot from its run. If the run was removed before its end, the slot counts as a deletion
+// from now on, because it is unknown whether there was one.
+func seenSlot(slot v1beta1.TeardownSlot, run *v1beta1.RecoveryRun, now time.Time) v1beta1.TeardownSlot {
 	if slot.Finished {
 		return slot
 	}
-	run := facts.Runs[slot.UID]
 	if run == nil {
 		slot.Finished = true
 		if slot.DeletedAt == nil {
-			slot.DeletedAt = slot.TakenAt.DeepCopy()
+			slot.DeletedAt = recovery.Micro(now)
 		}
 		return slot
 	}
@@ -253,7 +252,7 @@ func overDown(b *v1beta1.TeardownBudget, facts BudgetFacts, run *v1beta1.Recover
 }
 
 // RecordSlot gives a run a slot of a budget as counted.
-func RecordSlot(b *v1beta1.TeardownBudget, run *v1beta1.RecoveryRun, now time.Time) {
+func RecordSlot(b *v1beta1.TeardownBudget, run *v1beta1.RecoveryRun) {
 	if hasSlot(b, run) {
 		return
 	}
@@ -262,9 +261,19 @@ func RecordSlot(b *v1beta1.TeardownBudget, run *v1beta1.RecoveryRun, now time.Ti
 		Run:     run.Name,
 		UID:     run.UID,
 		Cluster: recovery.OutgoingSide(run).Cluster,
-		TakenAt: *recovery.Micro(now),
 	})
 	s.LastHour++
+}
+
+// EndSlot updates the slot of a finished run, and reports whether that was needed.
+func EndSlot(b *v1beta1.TeardownBudget, run *v1beta1.RecoveryRun) bool {
+	for i, slot := range b.Status.Slots {
+		if slot.UID == run.UID && !slot.Finished {
+			b.Status.Slots[i] = seenSlot(slot, run, run.Status.FinishedAt.Time)
+			return true
+		}
+	}
+	return false
 }
 
 // SlotWait returns how long runs wait for a slot of a budget.

@@ -194,7 +194,7 @@ func TestTwoRunsWantTheLastSlot(t *testing.T) {
 		}
 		raced = true
 		b, rival := w.budgeted(), w.run("rival")
-		b.Status.Slots = []v1beta1.TeardownSlot{{Run: rival.Name, UID: rival.UID, Cluster: "other", TakenAt: metav1.NewMicroTime(w.clock.Now())}}
+		b.Status.Slots = []v1beta1.TeardownSlot{{Run: rival.Name, UID: rival.UID, Cluster: "other"}}
 		w.must(w.store.Store.Status().Update(t.Context(), b))
 		return nil
 	}

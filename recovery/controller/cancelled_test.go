@@ -10,7 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // TestCancelledFailoverContinues kills the controller at each write of a failover and cancels the run
@@ -124,17 +124,14 @@ func TestCompletesByTheMark(t *testing.T) {
 	w.existing(earlier)
 	w.requestRun("over", v1beta1.OperationFailover)
 	w.until("over", "the new Cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
-	failed := w.run("over")
+	pending := w.active().Pending
 	found, err := w.r.Clusters.Observe(t.Context(), namespace, "spare")
 	w.must(err)
-	failed.Status.Target.UID = ""
-	failed.Status.Failure, failed.Status.FinishedAt = &v1beta1.Failure{Reason: "Cancelled"}, failed.Status.StartedAt
-	going, _ := queue.Completes(failed, failed, failed.Status.Pinned.ClusterDigest, found)
-	if going == nil || going.UID != found.UID {
+	if going := record.Continues(pending, pending.ClusterDigest, found); going != found.UID {
 		t.Errorf("it goes on with %+v", going)
 	}
 	found.Stamp.Run = "another"
-	if going, _ := queue.Completes(failed, failed, failed.Status.Pinned.ClusterDigest, found); going != nil {
+	if going := record.Continues(pending, pending.ClusterDigest, found); going != "" {
 		t.Errorf("it goes on with the Cluster of another run: %+v", going)
 	}
 }

@@ -327,6 +327,7 @@ func TestFailoverContinues(t *testing.T) {
 	for _, live := range w.engine.live {
 		delete(live, "o1") // the last wave was not applied
 	}
+	w.deleteFinishedRuns()
 	w.requestRun("go-on", v1beta1.OperationFailover)
 	run := w.succeeds("go-on")
 	if got, want := w.phases(run), "Preflight Fence Provision Bootstrap Waves Verify Switch Commit"; got != want {

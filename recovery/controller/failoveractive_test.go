@@ -38,6 +38,7 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 			w.fail = nil
 			w.revise("over", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "false alarm"} })
 			w.failsWith("over", "Cancelled")
+			w.deleteFinishedRuns()
 			w.requestRun("back", v1beta1.OperationFailback)
 			run := w.succeeds("back")
 			if w.uid("spare") != spare || w.uid("dev") != dev || len(w.deletes) > 0 || slices.Contains(w.calls(), "fence") || !w.serves("plan", 2) {

@@ -88,6 +88,7 @@ func (w *storing) repeat(policy *v1beta1.FailoverPolicy, name string) string {
 	w.must(w.store.Store.Delete(w.t.Context(), policy))
 	policy.ResourceVersion, policy.Status.LastOutage().Attempts, policy.Status.LastOutage().OverAt = "", 1, new(metav1.NewMicroTime(w.clock.Now()))
 	w.must(w.store.Store.Create(w.t.Context(), policy))
+	w.deleteFinishedRuns()
 	run := detect.RepetitionOf(detect.Observation{Policy: policy, Failed: failed}, "again")
 	w.must(w.store.Store.Create(w.t.Context(), run))
 	return run.Name

@@ -3,6 +3,7 @@ package controller
 import (
 	"strings"
 	"testing"
+	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -171,6 +172,43 @@ func TestFailedCommitOutlivesThePlan(t *testing.T) {
 	w.engine.applyErr = nil
 	w.renamedTo("renamed")
 	w.failsWith(w.start("night", v1beta1.OperationTeardown, ofRenamed), v1beta1.ReasonUnrecoverable, "run own could not bring up")
+}
+
+func TestFailedDrillOfASecondPlanBlocksOnlyItsManifests(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.pushCrash()
+	w.repo.Commit(map[string]string{"trial/map.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: trial, namespace: default}}"})
+	ofTrial := w.secondPlan("trial", func(s *v1beta1.RecoveryPlanSpec) { s.State = []v1beta1.StatePath{{Path: "trial"}} })
+	ofCopy := w.secondPlan("copy", func(*v1beta1.RecoveryPlanSpec) {})
+	w.failsWith(w.start("same", v1beta1.OperationDrill, ofCopy), v1beta1.ReasonNotApplied)
+	w.failsWith(w.start("early", v1beta1.OperationTeardown, nil), v1beta1.ReasonUnrecoverable, "run same could not bring up")
+	crash := w.engine.applyErr
+	w.engine.applyErr = nil
+	w.succeeds(w.start("again", v1beta1.OperationDrill, ofCopy))
+	w.engine.applyErr = crash
+	w.failsWith(w.start("other", v1beta1.OperationDrill, ofTrial), v1beta1.ReasonNotApplied)
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+}
+
+func TestFailedCommitFollowsARenamedCluster(t *testing.T) {
+	w := newStoring(t, nil)
+	w.verifiedAndDown()
+	w.pushCrash()
+	w.failsWith(w.start("drill", v1beta1.OperationDrill, nil), v1beta1.ReasonNotApplied)
+	plan := w.planNow()
+	plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit = "next", "dev"
+	w.must(w.store.Store.Update(t.Context(), plan))
+	w.engine.applyErr = nil
+	blocked := func() bool {
+		return reported(w.r.checker.CheckPlan(t.Context(), plan, time.Time{}), "run drill could not bring up")
+	}
+	if !blocked() {
+		t.Error("the new name hides the failure")
+	}
+	if run := w.succeeds(w.start("up", v1beta1.OperationRebuild, nil)); len(run.Status.Blockers) == 0 || blocked() {
+		t.Errorf("the run had the blockers %+v, and has to remove them", run.Status.Blockers)
+	}
 }
 
 // renamedTo deletes the plan, and hands its Cluster over to another one.

@@ -40,6 +40,11 @@ func (r *Reconciler) cleanUp(ctx context.Context, o recovery.Observation) error 
 }
 
 func (r *Reconciler) setFinalizer(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	if o.Run.Status.FinishedAt != nil {
+		if err := r.budgets.Settle(ctx, o.Run); err != nil {
+			return err
+		}
+	}
 	run := o.Run.DeepCopy()
 	change := controllerutil.RemoveFinalizer
 	if d.Action == recovery.AddFinalizer {

@@ -3,6 +3,7 @@ package controller
 import (
 	"strings"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -117,5 +118,47 @@ func TestHistoryFollowsTheActiveCluster(t *testing.T) {
 	w.evaluate()
 	if active := w.planned().Status.Active; active == nil || active.Plan != "other" {
 		t.Errorf("the new plan says that %+v is active", active)
+	}
+}
+
+func TestRunStaysUntilItsResultIsRecorded(t *testing.T) {
+	for name, await := range map[string]func(*world){
+		"by a schedule": func(w *world) {
+			record := recordOf("dev")
+			w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoverySchedule{ObjectMeta: record.ObjectMeta}))
+			record.Status.Schedules = []v1beta1.ScheduleRecord{{Name: "dev", PlanUID: w.planned().UID}}
+			w.must(w.store.Store.Create(t.Context(), record))
+		},
+		"by a policy": func(w *world) {
+			policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev"}}
+			policy.Status = v1beta1.FailoverPolicyStatus{ObservedGeneration: 1, Outages: []v1beta1.Outage{{Plan: "plan"}}}
+			w.must(w.store.Store.Create(t.Context(), policy))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.plan(nil)
+			await(w)
+			w.requestRun("run", v1beta1.OperationRebuild)
+			w.until("run", "its end", func(run *v1beta1.RecoveryRun) bool { return run.Status.FinishedAt != nil })
+			w.must(w.reconcile("run"))
+			if len(w.run("run").Finalizers) == 0 || len(w.holders()) > 0 {
+				t.Error("the run has to keep its finalizer, and free its lock")
+			}
+			w.clock.Step(time.Hour)
+			w.succeeds("run")
+		})
+	}
+}
+
+func TestSlotOutlivesItsRun(t *testing.T) {
+	w := newWorld(t)
+	w.plan(labeled)
+	w.budget(perHour(1))
+	w.existing(earlier)
+	w.requestRun("run", v1beta1.OperationTeardown)
+	w.succeeds("run")
+	if slot := w.budgeted().Status.Slots[0]; !slot.Finished || slot.DeletedAt == nil {
+		t.Errorf("the slot is %+v", slot)
 	}
 }

@@ -47,14 +47,13 @@ func TestWhatPeopleDo(t *testing.T) {
 		t.Fatal(err)
 	}
 	rapid.Check(t, func(r *rapid.T) {
-		team := newTeam(sequenceTB{t, r})
 		// The steps are drawn first, so that each can be removed without changing the others. They come
 		// in parts, because most slices are short.
 		steps := slices.Clone(rapid.SampledFrom(openings).Draw(r, "opening"))
 		for range 5 {
 			steps = append(steps, rapid.SliceOfN(rapid.Custom(drawStep), 0, 6).Draw(r, "steps")...)
 		}
-		team.take(steps)
+		takeTwice(sequenceTB{t, r}, steps)
 	})
 }
 
@@ -86,20 +85,43 @@ func TestWhatPeopleDid(t *testing.T) {
 			{Action: "rebuild", Plan: "dev"}, {Action: "let another cluster answer", Name: "dev", Number: 2}, {Action: "drill", Plan: "dev"},
 			{Action: "delete the finished runs"}, {Action: "drill", Plan: "dev"},
 		},
+		"a second death, a rename and a restore": {
+			{Action: "fail over, and the standby dies", Plan: "prod"}, {Action: "rename a plan", Plan: "prod"},
+			{Action: "restore a management backup"}, {Action: "rebuild as dead", Plan: "standby"}, {Action: "fail back", Plan: "new"},
+		},
 		"two primaries with one standby": {
 			{Action: "fail over", Plan: "prod"}, {Action: "delete a plan", Plan: "prod"}, {Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"},
 		},
 	} {
-		t.Run(name, func(t *testing.T) { newTeam(t).take(steps) })
+		t.Run(name, func(t *testing.T) { takeTwice(t, steps) })
 	}
 }
 
-func (t *team) take(steps []userStep) {
+// takeTwice lets two teams take the same steps. One deletes each run at its end, which must change nothing.
+func takeTwice(tb testing.TB, steps []userStep) {
+	keeps, deletes := newTeam(tb), newTeam(tb)
+	same := true
 	for _, step := range steps {
-		actions[step.Action](t, step)
-		t.must(t.store.Settle(t.t.Context()))
-		t.clock.Step(2 * time.Hour)
+		keeps.take(step)
+		// These steps depend on the timing of jobs or on random file names.
+		same = same && !unrepeatable.MatchString(step.Action)
+		if !same {
+			continue
+		}
+		deletes.take(step)
+		deletes.deleteFinishedRuns()
+		if keeps.outcome != deletes.outcome {
+			tb.Fatalf("%+v ends as %s, but without the finished runs as %s", step, keeps.outcome, deletes.outcome)
+		}
 	}
+}
+
+var unrepeatable = regexp.MustCompile("cancel|crashes|damage")
+
+func (t *team) take(step userStep) {
+	actions[step.Action](t, step)
+	t.must(t.store.Settle(t.t.Context()))
+	t.clock.Step(2 * time.Hour)
 }
 
 // sequenceTB reports the failures of a world to the search.
@@ -283,6 +305,8 @@ type team struct {
 	requested   []*v1beta1.RecoveryRun
 	known       map[[2]string]bool
 	cancelAfter int
+	// outcome says what the last run did.
+	outcome string
 	// deleted is the audit log: the UIDs of all objects whose deletion was requested, by anyone.
 	deleted map[types.UID]bool
 }
@@ -459,6 +483,7 @@ func (t *team) carryOut(file *v1beta1.RecoveryRun) {
 	checked := t.r.checker.CheckPlan(t.t.Context(), plan, time.Time{})
 	existed := t.live(plan.Spec.Cluster.Name) != nil
 	run := t.drive(file)
+	t.outcome = fmt.Sprintf("%s after %s, with %d clusters", recovery.ResultOf(run), t.phases(run), len(t.clusters()))
 	for uid, cluster := range before {
 		if slices.ContainsFunc(cluster.parts, func(part types.UID) bool { return t.deleted[part] }) {
 			if broken := t.judgeDeletion(run, plan, uid, cluster.name); broken != "" {

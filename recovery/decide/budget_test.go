@@ -28,8 +28,8 @@ func budgetOf(spec v1beta1.TeardownBudgetSpec, slots ...v1beta1.TeardownSlot) *v
 }
 
 // slotOf returns a slot for a run that deletes the cluster with the same name.
-func slotOf(name string, taken time.Time, deleted ...time.Time) v1beta1.TeardownSlot {
-	s := v1beta1.TeardownSlot{Run: name, UID: types.UID(name), Cluster: name, TakenAt: *recovery.Micro(taken)}
+func slotOf(name string, deleted ...time.Time) v1beta1.TeardownSlot {
+	s := v1beta1.TeardownSlot{Run: name, UID: types.UID(name), Cluster: name}
 	if len(deleted) > 0 {
 		s.DeletedAt = recovery.Micro(deleted[0])
 	}
@@ -72,18 +72,18 @@ func TestSlotsAreReleased(t *testing.T) {
 		hour int32
 		down int32
 	}{
-		"about to delete":                {slotOf("a", t0), ranTo("a", false, false), minute(300), true, 1, 1},
-		"deleted, under way":             {slotOf("a", t0), ranTo("a", true, false), minute(59), true, 1, 1},
-		"deleted long ago, under way":    {slotOf("a", t0), ranTo("a", true, false), minute(60), true, 0, 1},
-		"deleted and finished":           {slotOf("a", t0), ranTo("a", true, true), minute(59), true, 1, 0},
-		"an hour after":                  {slotOf("a", t0), ranTo("a", true, true), minute(60), false, 0, 0},
-		"never deleted":                  {slotOf("a", t0), ranTo("a", false, true), minute(1), false, 0, 0},
-		"run gone, deletion known":       {slotOf("a", t0, minute(30)), nil, minute(89), true, 1, 0},
-		"run gone, deletion not known":   {slotOf("a", t0), nil, minute(59), true, 1, 0},
+		"about to delete":                {slotOf("a"), ranTo("a", false, false), minute(300), true, 1, 1},
+		"deleted, under way":             {slotOf("a"), ranTo("a", true, false), minute(59), true, 1, 1},
+		"deleted long ago, under way":    {slotOf("a"), ranTo("a", true, false), minute(60), true, 0, 1},
+		"deleted and finished":           {slotOf("a"), ranTo("a", true, true), minute(59), true, 1, 0},
+		"an hour after":                  {slotOf("a"), ranTo("a", true, true), minute(60), false, 0, 0},
+		"never deleted":                  {slotOf("a"), ranTo("a", false, true), minute(1), false, 0, 0},
+		"run gone, deletion known":       {slotOf("a", minute(30)), nil, minute(89), true, 1, 0},
+		"run gone, deletion not known":   {slotOf("a"), nil, minute(59), true, 1, 0},
 		"run gone for an hour":           {slotOf("a", t0), nil, minute(60), false, 0, 0},
-		"finished is not looked up":      {over(slotOf("a", t0, t0)), nil, minute(59), true, 1, 0},
-		"finished, an hour after":        {over(slotOf("a", t0, t0)), nil, minute(60), false, 0, 0},
-		"edited: finished, nothing else": {over(slotOf("a", t0)), nil, minute(1), false, 0, 0},
+		"finished is not looked up":      {over(slotOf("a", t0)), nil, minute(59), true, 1, 0},
+		"finished, an hour after":        {over(slotOf("a", t0)), nil, minute(60), false, 0, 0},
+		"edited: finished, nothing else": {over(slotOf("a")), nil, minute(1), false, 0, 0},
 	} {
 		facts := factsOf(map[string]bool{"a": false, "b": false})
 		if test.run != nil {
@@ -108,7 +108,7 @@ func TestWeighBudget(t *testing.T) {
 	one := map[string]bool{"a": false, "b": false, "c": false, "d": true}
 	now := t0.Add(10 * time.Minute)
 	deleted := func(name string, minutes int) v1beta1.TeardownSlot {
-		return over(slotOf(name, t0, t0.Add(time.Duration(minutes)*time.Minute)))
+		return over(slotOf(name, t0.Add(time.Duration(minutes)*time.Minute)))
 	}
 	for name, test := range map[string]struct {
 		spec  v1beta1.TeardownBudgetSpec
@@ -121,7 +121,7 @@ func TestWeighBudget(t *testing.T) {
 		"freeze":                {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(0)}, facts: factsOf(up), full: "it allows no deletions"},
 		"hour used up":          {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(2)}, slots: []v1beta1.TeardownSlot{deleted("c", 5), deleted("b", 1)}, facts: factsOf(up), full: "2 clusters were deleted in the last hour or are about to be (limit 2)", free: t0.Add(61 * time.Minute)},
 		"limit was lowered":     {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, slots: []v1beta1.TeardownSlot{deleted("c", 5), deleted("b", 1)}, facts: factsOf(up), full: "2 clusters", free: t0.Add(65 * time.Minute)},
-		"one is about to be":    {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", false, false)), full: "1 clusters"},
+		"one is about to be":    {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, slots: []v1beta1.TeardownSlot{slotOf("b")}, facts: factsOf(up, ranTo("b", false, false)), full: "1 clusters"},
 		"room within the hour":  {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(2)}, slots: []v1beta1.TeardownSlot{deleted("b", 1)}, facts: factsOf(up)},
 		"none down":             {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, facts: factsOf(up)},
 		"one down":              {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, facts: factsOf(one), full: "at most 1 of 4 clusters may be down; down or about to be: d"},
@@ -129,10 +129,10 @@ func TestWeighBudget(t *testing.T) {
 		"half":                  {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("50%")}, facts: factsOf(one)},
 		"a third, rounded down": {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("33%")}, facts: factsOf(one), full: "at most 33% of 4 clusters may be down (1); down or about to be: d"},
 		"a fifth is none":       {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("20%")}, facts: factsOf(up), full: "at most 20% of 4 clusters may be down (0)"},
-		"about to go down":      {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", false, false)), full: "down or about to be: b"},
-		"rebuilt, not finished": {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", true, false)), full: "down or about to be: b"},
-		"rebuilt and finished":  {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", true, true))},
-		"failed before":         {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1), MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", false, true))},
+		"about to go down":      {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b")}, facts: factsOf(up, ranTo("b", false, false)), full: "down or about to be: b"},
+		"rebuilt, not finished": {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b")}, facts: factsOf(up, ranTo("b", true, false)), full: "down or about to be: b"},
+		"rebuilt and finished":  {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b")}, facts: factsOf(up, ranTo("b", true, true))},
+		"failed before":         {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1), MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b")}, facts: factsOf(up, ranTo("b", false, true))},
 	} {
 		b := budgetOf(test.spec, test.slots...)
 		w := consent.WeighBudget(b, ranTo("a", false, false), test.facts, now)
@@ -143,7 +143,7 @@ func TestWeighBudget(t *testing.T) {
 	many := budgetOf(v1beta1.TeardownBudgetSpec{MaxDown: maxDown("10000")})
 	facts := factsOf(up)
 	for i := range consent.MaxSlots {
-		many.Status.Slots = append(many.Status.Slots, over(slotOf(fmt.Sprint("r", i), t0, t0)))
+		many.Status.Slots = append(many.Status.Slots, over(slotOf(fmt.Sprint("r", i), t0)))
 	}
 	if w := consent.WeighBudget(many, ranTo("a", false, false), facts, now); !strings.Contains(w.Full, "slots, which is the maximum") {
 		t.Errorf("%d slots: %q", consent.MaxSlots, w.Full)
@@ -162,7 +162,7 @@ func TestBudgetOfAFailback(t *testing.T) {
 	if w := consent.WeighBudget(b, back, factsOf(map[string]bool{"a": true, "b": false, "c": true}), t0); !strings.Contains(w.Full, "down or about to be: c") {
 		t.Errorf("a third one is down: %q", w.Full)
 	}
-	if consent.RecordSlot(b, back, t0); b.Status.Slots[0].Cluster != "b" {
+	if consent.RecordSlot(b, back); b.Status.Slots[0].Cluster != "b" {
 		t.Errorf("the slot is for %s", b.Status.Slots[0].Cluster)
 	}
 }
@@ -171,9 +171,9 @@ func TestBudgetOfAFailback(t *testing.T) {
 func TestOneSlotPerRun(t *testing.T) {
 	b, run := budgetOf(v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}), ranTo("a", false, false)
 	for range 2 {
-		consent.RecordSlot(b, run, t0)
+		consent.RecordSlot(b, run)
 	}
-	want := []v1beta1.TeardownSlot{slotOf("a", t0)}
+	want := []v1beta1.TeardownSlot{slotOf("a")}
 	if diff := cmp.Diff(want, b.Status.Slots); diff != "" || b.Status.LastHour != 1 {
 		t.Errorf("%s, %+v", diff, b.Status)
 	}
@@ -186,7 +186,7 @@ func TestOneSlotPerRun(t *testing.T) {
 // since. Of two runs with slots, the first continues.
 func TestSlotIsCheckedAgain(t *testing.T) {
 	first, second := ranTo("a", false, false), ranTo("b", false, false)
-	b := budgetOf(v1beta1.TeardownBudgetSpec{MaxDown: maxDown("2")}, slotOf("a", t0), slotOf("b", t0))
+	b := budgetOf(v1beta1.TeardownBudgetSpec{MaxDown: maxDown("2")}, slotOf("a"), slotOf("b"))
 	for name, test := range map[string]struct {
 		run  *v1beta1.RecoveryRun
 		down map[string]bool

@@ -59,7 +59,7 @@ func TestOutgoing(t *testing.T) {
 func TestIdle(t *testing.T) {
 	open := func(change func(*v1beta1.ActiveRole)) *v1beta1.ActiveRole {
 		s := role("a", "b")
-		s.Pending.Run.UID, s.Pending.Untouched = "run-uid", true
+		s.Pending.Run.UID, s.Pending.Stage = "run-uid", v1beta1.StageBegun
 		if change != nil {
 			change(s)
 		}
@@ -75,13 +75,17 @@ func TestIdle(t *testing.T) {
 		"it made a cluster":           {open(nil), in(v1beta1.PhaseWaves), false},
 		"it switched":                 {open(nil), in(v1beta1.PhaseSwitch), false},
 		"it was about to commit":      {open(nil), in(v1beta1.PhaseCommit), false},
-		"it is gone":                  {open(nil), nil, false},
+		"it recorded no end":          {open(nil), nil, false},
 		"another run":                 {open(func(s *v1beta1.ActiveRole) { s.Pending.Run.UID = "x" }), in(v1beta1.PhaseFence), false},
-		"another one was open before": {open(func(s *v1beta1.ActiveRole) { s.Pending.Untouched = false }), in(v1beta1.PhaseFence), false},
+		"another one was open before": {open(func(s *v1beta1.ActiveRole) { s.Pending.Stage = v1beta1.StageTouched }), in(v1beta1.PhaseFence), false},
 		"the other way":               {open(func(s *v1beta1.ActiveRole) { s.Pending.Plan = "a" }), in(v1beta1.PhaseFence), false},
 		"nothing is open":             {open(func(s *v1beta1.ActiveRole) { s.Pending.Plan = "" }), in(v1beta1.PhaseFence), false},
 	} {
-		if got := record.Idle(test.record, "b", test.opened); got != test.want {
+		if run := test.opened; run != nil {
+			run.Status.Failure = &v1beta1.Failure{}
+			record.AddResult(&v1beta1.ClusterRecordSpec{Active: test.record}, "a", run)
+		}
+		if got := record.Idle(test.record, "b"); got != test.want {
 			t.Errorf("%s: %t, want %t", name, got, test.want)
 		}
 	}

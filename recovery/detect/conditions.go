@@ -84,7 +84,7 @@ func whyNoFurtherRun(o Observation, outage *v1beta1.Outage) (reason, message str
 		attempts = DefaultMaxAttempts
 	}
 	switch {
-	case o.Run != nil && o.Run.Finished && (o.Run.Cancelled || o.Run.Gone):
+	case o.Run != nil && o.Run.Finished && o.Run.Cancelled:
 		return v1beta1.ReasonCalledOff,
 			fmt.Sprintf("run %s was rejected, cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished && o.Run.AwaitsApproval:

@@ -92,8 +92,6 @@ type Run struct {
 	Unfenced bool
 	// AwaitsApproval is true while the run waits for a user.
 	AwaitsApproval bool
-	// Gone is true when the run was deleted.
-	Gone bool
 }
 
 // Harmless reports whether the run left the cluster unchanged.

@@ -109,7 +109,7 @@ func TestDecide(t *testing.T) {
 			o.Barrier = detect.Barrier{Reason: "Held", Message: "m", Until: at(200)}
 		}), detect.Confirm, "Held", metav1.ConditionUnknown, 200},
 		"the run was cancelled":             {requestedAt(outage(dead(9999), 1), 12, detect.Run{Name: "r", Finished: true, Cancelled: true}), detect.Rest, "CalledOff", metav1.ConditionFalse, 0},
-		"the run was deleted":               {requestedAt(outage(dead(9999), 1), 12, detect.Run{Name: "r", Finished: true, Gone: true}), detect.Rest, "CalledOff", metav1.ConditionFalse, 0},
+		"the run was deleted":               {requestedAt(outage(dead(9999), 1), 12, *detect.Recall(&v1beta1.Outage{Run: "r"})), detect.Rest, "CalledOff", metav1.ConditionFalse, 0},
 		"suspended with an open proposal":   {with(requestedAt(outage(dead(20), 1), 12, untouched), func(o *detect.Observation) { o.Policy.Spec.Suspend = true }), detect.Withdraw, "", metav1.ConditionUnknown, 0},
 		"a problem with an open proposal":   {with(requestedAt(outage(dead(20), 1), 12, untouched), func(o *detect.Observation) { o.Problem, o.ProblemReason = "none", "PlanNotFound" }), detect.Withdraw, "", metav1.ConditionUnknown, 0},
 		"the cluster was replaced":          {with(outage(dead(60), 1), func(o *detect.Observation) { o.Cluster = "other" }), detect.End, "", metav1.ConditionFalse, 0},

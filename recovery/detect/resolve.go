@@ -49,9 +49,7 @@ func resolved(o Observation, outage *v1beta1.Outage, v Verdict) string {
 		return fmt.Sprintf("Cluster %s of plan %s is verified after %s %s. The downtime was %s.",
 			side.Cluster, side.Plan, strings.ToLower(string(run.Spec.Operation)), run.Name, downtime(outage, recovery.RecoveredAt(run).Time))
 	}
-	tornDown := slices.IndexFunc(o.Since, func(run *v1beta1.RecoveryRun) bool {
-		return run.Spec.Operation == v1beta1.OperationTeardown && recovery.ResultOf(run) == v1beta1.ResultSucceeded
-	})
+	tornDown := slices.IndexFunc(o.Since, tearsDown)
 	switch {
 	case o.Problem != "":
 		return "The cluster may still be down, but it is no longer watched: " + o.Problem + "."

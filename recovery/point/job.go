@@ -43,7 +43,7 @@ func (k Keeper) RecordOf(ctx context.Context, plan types.NamespacedName, spec v1
 	}
 	if err == nil && record.Spec.StoreID == "" && spec.Cluster.NameInGit != "" {
 		var former v1beta1.ClusterRecordSpec
-		former, err = k.formerRecord(ctx, plan)
+		former, err = access.FormerRecord(ctx, k.Access, plan)
 		inherit(&record.Spec, former)
 	}
 	switch id := record.Spec.StoreID; {
@@ -62,21 +62,6 @@ func inherit(record *v1beta1.ClusterRecordSpec, from v1beta1.ClusterRecordSpec) 
 	if record.StoreID == "" {
 		record.StoreID, record.CAKeysSavedAt = from.StoreID, from.CAKeysSavedAt
 	}
-}
-
-// formerRecord returns the record that a plan's cluster had under an earlier name: the plan's newest one. It is empty for
-// a plan that was renamed or never rebuilt.
-func (k Keeper) formerRecord(ctx context.Context, plan types.NamespacedName) (v1beta1.ClusterRecordSpec, error) {
-	var newest v1beta1.ClusterRecord
-	page := &v1beta1.ClusterRecordList{}
-	err := k.Pages(ctx, plan.Namespace, page, func() {
-		for _, record := range page.Items {
-			if record.Spec.Plan() == plan.Name && !record.CreationTimestamp.Before(&newest.CreationTimestamp) {
-				newest = record
-			}
-		}
-	})
-	return newest.Spec, err
 }
 
 // StoreID returns the identity in the store of a plan's cluster.

@@ -78,12 +78,8 @@ func whyNotUp(run *v1beta1.RecoveryRun, other recovery.OtherPlan, runs []*v1beta
 		return "its cluster is down. To start it: " + wake
 	case other.Outage:
 		return fmt.Sprintf("its cluster has an outage. See refloat status %s -n %s", other.Name, run.Namespace)
-	}
-	makers := slices.DeleteFunc(runs, func(r *v1beta1.RecoveryRun) bool {
-		return r.Status.Target == nil || r.Status.Target.UID != cluster.UID
-	})
-	if len(makers) > 0 && !slices.ContainsFunc(makers, func(r *v1beta1.RecoveryRun) bool { return r.Status.RecoveredAt != nil }) {
-		return didFail(makers[0])
+	case other.Known.Run != "" && !other.Known.Recovered:
+		return fmt.Sprintf("its rebuild failed. See refloat why %s -n %s", other.Known.Run, run.Namespace)
 	}
 	return ""
 }

@@ -70,7 +70,11 @@ func TestAfterOthers(t *testing.T) {
 		other := recovery.OtherPlan{Name: "shared"}
 		other.Cluster.Exists, other.Cluster.UID = test.exists, "live"
 		if test.other != "" {
-			other.Runs = append(other.Runs, runThatIs(test.other))
+			run := runThatIs(test.other)
+			if run.Status.Target != nil {
+				other.Known = v1beta1.KnownIncarnation{Run: run.Name, Recovered: run.Status.RecoveredAt != nil}
+			}
+			other.Runs = append(other.Runs, run)
 		}
 		got := starts
 		if d, fault := AfterOthers(recovery.Observation{Run: runThatIs(test.run), Others: []recovery.OtherPlan{other}}); fault != nil {

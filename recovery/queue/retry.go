@@ -4,7 +4,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -58,36 +57,4 @@ func inherited(failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.Retr
 		retried.StartedAt = first.StartedAt
 	}
 	return failed.Status.Target.DeepCopy(), retried
-}
-
-// Completes returns the cluster with which a failover continues that completes a failed one; nil if
-// there is none, so that an existing cluster has to be a matching standby. If the failed run ended
-// before it pinned the UID, its mark on the found Cluster proves that it created it.
-func Completes(
-	run, failed *v1beta1.RecoveryRun, clusterDigest string, found capi.Observation,
-) (*v1beta1.Incarnation, *v1beta1.RetriedRun) {
-	if failed == nil || failed.Status.FinishedAt == nil {
-		return nil, nil
-	}
-	if failed.Status.Failure == nil || failed.Status.Failover == nil || failed.Status.Pinned == nil {
-		return nil, nil
-	}
-	target, pinned := failed.Status.Target, failed.Status.Pinned
-	switch f := failed.Status.Failure; f.Reason {
-	case v1beta1.ReasonIdentityChanged, v1beta1.ReasonClusterDeleted, v1beta1.ReasonManagementCluster:
-		if f.Phase != v1beta1.PhaseFence { // there it was the old cluster
-			return nil, nil
-		}
-	}
-	if target == nil || failed.Status.Failover.To.UID != run.Status.Failover.To.UID || pinned.ClusterDigest != clusterDigest {
-		return nil, nil
-	}
-	going, retried := inherited(failed)
-	if target.UID == "" {
-		if !found.Exists || found.Name != target.Name || found.Stamp.Run != failed.UID {
-			return nil, nil
-		}
-		going.UID = found.UID
-	}
-	return going, retried
 }

@@ -124,13 +124,7 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 	if o.Sides.FromName, o.Sides.Fault = Outgoing(o.Plan.Name, record, to); o.Sides.Fault != nil {
 		return nil
 	}
-	if record != nil && record.Pending.Plan != "" && record.Pending.Plan == o.Sides.FromName {
-		opened, err := findRun(ctx, r.Reader, run.Namespace, record.Pending.Run)
-		if err != nil {
-			return err
-		}
-		o.Sides.FromIdle = Idle(record, o.Sides.FromName, opened)
-	}
+	o.Sides.FromIdle = Idle(record, o.Sides.FromName)
 	if o.Sides.From, err = r.PlanNamed(ctx, run.Namespace, o.Sides.FromName); err != nil {
 		return err
 	}
@@ -235,17 +229,12 @@ func Active(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) (*
 	return role, r.findPlans(ctx, plan, role)
 }
 
-// OpenedBy returns the run that left the active-cluster record open, from the record if the run was
-// deleted; nil if there is none.
-func (r *Records) OpenedBy(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
+// Unfinished returns the earlier failover that a run would complete; empty if there is none.
+func (r *Records) Unfinished(ctx context.Context, run *v1beta1.RecoveryRun) (v1beta1.PendingFailover, error) {
 	record, err := r.ClusterRecord(ctx, run.Namespace, run.Status.Failover.PrimaryCluster)
 	s := record.Active
 	if err != nil || s == nil || s.Pending.Cluster != run.Status.Failover.To.Cluster {
-		return nil, err
+		return v1beta1.PendingFailover{}, err
 	}
-	opened, err := findRun(ctx, r.Reader, run.Namespace, s.Pending.Run)
-	if err == nil && opened == nil {
-		opened = Remembered(s, run.Status.Failover.To)
-	}
-	return opened, err
+	return s.Pending, nil
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -24,13 +26,40 @@ func AddCommit(ctx context.Context, a *access.Access, record *v1beta1.ClusterRec
 		if err != nil {
 			return err
 		}
-		// A second plan can have other manifests at the same commit.
-		if known := record.FailedCommit; second && known != nil && known.Digest != run.Status.Pinned.RebuildDigest {
+		if second {
+			addOfSecondPlan(record, run, now)
 			return nil
 		}
 	}
 	recovery.RecordFailedCommit(record, run, now)
 	return nil
+}
+
+// addOfSecondPlan records the drill of a second plan. That can have other manifests at the same commit, so the result
+// counts only for its manifests, and never replaces a failure of the first plan.
+func addOfSecondPlan(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun, now time.Time) {
+	known, failed := record.FailedCommit, recovery.FailedCommitOf(run, now)
+	switch {
+	case run.Status.RecoveredAt != nil:
+		if known != nil && known.Digest == run.Status.Pinned.RebuildDigest {
+			record.FailedCommit = nil
+		}
+	case failed != nil && (known == nil || known.Commit == ""):
+		failed.Commit = ""
+		record.FailedCommit = failed
+	}
+}
+
+// FailedCommit returns the commit that failed last for a plan whose cluster has this record. Until its first run, a
+// cluster with nameInGit has the failure from its last name.
+func FailedCommit(
+	ctx context.Context, a *access.Access, record *v1beta1.ClusterRecordSpec, plan *v1beta1.RecoveryPlan,
+) (*v1beta1.FailedCommit, error) {
+	if record.FailedCommit != nil || len(record.Requests) > 0 || plan.Spec.Cluster.NameInGit == "" {
+		return record.FailedCommit, nil
+	}
+	former, err := access.FormerRecord(ctx, a, client.ObjectKeyFromObject(plan))
+	return former.FailedCommit, err
 }
 
 // IsSecondPlan reports whether another plan names the cluster too, and this one did not have it last.

@@ -18,7 +18,7 @@ func Current(ctx context.Context, reader client.Reader, namespace, cluster strin
 	if err != nil || record.Holder == nil {
 		return record, err
 	}
-	holder, err := findRun(ctx, reader, namespace, *record.Holder)
+	holder, err := FindRun(ctx, reader, namespace, *record.Holder)
 	if holder != nil {
 		AddResult(&record, cluster, holder)
 	}

@@ -4,22 +4,22 @@ import (
 	"maps"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// Remembered rebuilds a deleted run that left a transition open from the active-cluster record.
-func Remembered(s *v1beta1.ActiveRole, to v1beta1.FailoverSide) *v1beta1.RecoveryRun {
-	run := &v1beta1.RecoveryRun{}
-	run.Name, run.UID = s.Pending.Run.Name, s.Pending.Run.UID
-	run.Status = v1beta1.RecoveryRunStatus{
-		StartedAt: &s.Pending.StartedAt, FinishedAt: &s.Pending.StartedAt,
-		Failure:  &v1beta1.Failure{Phase: v1beta1.PhaseProvision, Reason: v1beta1.ReasonCancelled},
-		Failover: &v1beta1.FailoverRecord{To: to},
-		Pinned:   &v1beta1.PinnedInputs{ClusterDigest: s.Pending.ClusterDigest},
-		Target:   &v1beta1.Incarnation{Name: to.Cluster}, // the mark on the Cluster shows whether the run created it
+// Continues returns the UID of the Cluster with which a run continues an unfinished failover; empty if there is none,
+// so that an existing cluster has to be a matching standby. If the failed run ended before it pinned the UID, its
+// mark on the found Cluster proves that it created it.
+func Continues(pending v1beta1.PendingFailover, clusterDigest string, found capi.Observation) types.UID {
+	created := pending.ClusterUID == "" && found.Stamp.Run == pending.Run.UID
+	if pending.ClusterDigest == clusterDigest && (created || pending.ClusterUID == found.UID) {
+		return found.UID
 	}
-	return run
+	return ""
 }
 
 // Outgoing returns which plan has to be fenced for another one to take over. The next run either
@@ -104,18 +104,9 @@ func lostFailover(plan *v1beta1.RecoveryPlan) *recovery.Fault {
 }
 
 // Idle reports whether an unfinished transition created nothing for the new cluster and sent no
-// users there. That cluster may be an unchanged standby and must not be deleted. It is false if
-// unknown, because the run that opened the transition is gone or continued an earlier one.
-func Idle(s *v1beta1.ActiveRole, from string, opened *v1beta1.RecoveryRun) bool {
-	if s == nil || s.Pending.Plan == "" || s.Pending.Plan != from || opened == nil || opened.UID != s.Pending.Run.UID {
-		return false
-	}
-	for _, phase := range []v1beta1.Phase{v1beta1.PhaseProvision, v1beta1.PhaseSwitch, v1beta1.PhaseCommit} {
-		if recovery.Entered(opened, phase) != nil {
-			return false
-		}
-	}
-	return s.Pending.Untouched
+// users there. That cluster may be an unchanged standby and must not be deleted. It is false if that is unknown.
+func Idle(s *v1beta1.ActiveRole, from string) bool {
+	return s != nil && s.Pending.Plan == from && s.Pending.Stage == v1beta1.StageUntouched
 }
 
 // Bound returns why a cluster cannot take part in a failover: it is active, or about to be, for another

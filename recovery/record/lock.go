@@ -47,7 +47,7 @@ func (l *Locks) state(ctx context.Context, run *v1beta1.RecoveryRun, holder *v1b
 	if holder.UID == run.UID {
 		return recovery.Lock{State: recovery.LockMine}, nil
 	}
-	other, err := findRun(ctx, l.Reader, run.Namespace, *holder)
+	other, err := FindRun(ctx, l.Reader, run.Namespace, *holder)
 	if err != nil {
 		return recovery.Lock{}, err
 	}
@@ -57,8 +57,8 @@ func (l *Locks) state(ctx context.Context, run *v1beta1.RecoveryRun, holder *v1b
 	return recovery.Lock{State: recovery.LockTaken, Holder: other.Name}, nil
 }
 
-// findRun reads a run that a record names; nil if it is gone.
-func findRun(ctx context.Context, reader client.Reader, namespace string, id v1beta1.RunIdentity) (*v1beta1.RecoveryRun, error) {
+// FindRun reads a run that a record names; nil if it is gone.
+func FindRun(ctx context.Context, reader client.Reader, namespace string, id v1beta1.RunIdentity) (*v1beta1.RecoveryRun, error) {
 	run, err := access.Optional(ctx, reader, "run", client.ObjectKey{Namespace: namespace, Name: id.Name}, &v1beta1.RecoveryRun{})
 	if run == nil || run.UID != id.UID {
 		return nil, err

@@ -39,9 +39,10 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) error {
 				"the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run",
 				run.Spec.PlanRef.Name, s.Epoch, epoch-1)
 		}
-		idle, err := r.stillIdle(ctx, run, s)
-		if err != nil {
-			return err
+		// However often the same failover is begun, undoing it must not touch a cluster that all its runs left alone.
+		stage := v1beta1.StageTouched
+		if s.Pending.Plan == "" || s.Pending.Cluster == f.To.Cluster && s.Pending.Stage == v1beta1.StageUntouched {
+			stage = v1beta1.StageBegun
 		}
 		s.Plan, s.Cluster, s.Epoch = f.From.Plan, f.From.Cluster, epoch
 		s.Pending = v1beta1.PendingFailover{
@@ -50,7 +51,10 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) error {
 			Run:           v1beta1.RunIdentity{Name: run.Name, UID: run.UID},
 			StartedAt:     *run.Status.StartedAt,
 			ClusterDigest: run.Status.Pinned.ClusterDigest,
-			Untouched:     idle,
+			Stage:         stage,
+		}
+		if first := run.Status.Retried; first != nil {
+			s.Pending.StartedAt = first.StartedAt
 		}
 		return nil
 	})
@@ -63,16 +67,6 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) error {
 		return err
 	}
 	return nil
-}
-
-// stillIdle reports whether earlier runs left the new cluster alone: no transition is open, or the same
-// one is and created nothing. However often it is begun, undoing it must not touch that cluster.
-func (r *Records) stillIdle(ctx context.Context, run *v1beta1.RecoveryRun, s *v1beta1.ActiveRole) (bool, error) {
-	if s.Pending.Cluster != run.Status.Failover.To.Cluster {
-		return s.Pending.Plan == "", nil
-	}
-	opened, err := findRun(ctx, r.Reader, run.Namespace, s.Pending.Run)
-	return Idle(s, s.Pending.Plan, opened), err
 }
 
 // markActive sets the mark on a Cluster, if it still exists.

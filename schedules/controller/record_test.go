@@ -7,8 +7,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 func allPlans(s *v1beta1.RecoveryScheduleSpec) {
@@ -64,7 +66,7 @@ func TestTimeWithoutAPlan(t *testing.T) {
 	w.runs(1)
 }
 
-// TestDeletedRunsChangeNothing deletes each run after the schedule has seen its end.
+// TestDeletedRunsChangeNothing deletes each run as soon as it ends. It has its finalizer while the record lacks it.
 func TestDeletedRunsChangeNothing(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
@@ -78,8 +80,16 @@ func TestDeletedRunsChangeNothing(t *testing.T) {
 		runs[0].Status.Target = &v1beta1.Incarnation{Name: "dev", UID: "made"}
 		w.refuse(runs, "TimedOut")
 		w.down["dev"] = false
-		w.must(w.reconcile(s))
+		run := &runs[0]
+		w.edit(run, func() { run.Finalizers = []string{keys.FinalizerRun} })
 		w.deleteRuns()
+		for _, want := range []bool{true, false} {
+			if schedules.Lacks(&w.record().Status.Schedules[0], run, w.clock.Now()) != want {
+				t.Fatalf("the record lacks the run: %t", !want)
+			}
+			w.must(w.reconcile(s))
+		}
+		w.edit(run, func() { run.Finalizers = nil })
 		w.restart()
 		w.at(next.at, s)
 		if got := w.runs(1)[0].Spec.Skipped; got == nil || *got != *skipped {

@@ -170,10 +170,27 @@ func up(stays, made bool, conditions []metav1.Condition) bool {
 // the update, and the budget is counted again.
 func (r *Budgets) TakeSlot(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 	b := d.Budget.DeepCopy()
-	consent.RecordSlot(b, o.Run, o.Now)
+	consent.RecordSlot(b, o.Run)
 	err := r.Client.Status().Update(ctx, b)
 	if err != nil && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err) {
 		return fmt.Errorf("take a slot of TeardownBudget %s: %w", b.Name, err)
+	}
+	return nil
+}
+
+// Settle writes what a finished run did into its slots, so that no budget needs the run.
+func (r *Budgets) Settle(ctx context.Context, run *v1beta1.RecoveryRun) error {
+	budgets := &v1beta1.TeardownBudgetList{}
+	if err := r.Client.List(ctx, budgets, client.InNamespace(run.Namespace)); err != nil {
+		return fmt.Errorf("list the budgets of run %s: %w", run.Name, err)
+	}
+	for _, b := range budgets.Items {
+		if !consent.EndSlot(&b, run) {
+			continue
+		}
+		if err := r.Client.Status().Update(ctx, &b); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("record the end of run %s in TeardownBudget %s: %w", run.Name, b.Name, err)
+		}
 	}
 	return nil
 }

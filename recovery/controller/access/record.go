@@ -153,3 +153,18 @@ func MarkOf(
 	})
 	return mark, err
 }
+
+// FormerRecord returns the record that a plan's cluster had under an earlier name: the plan's newest one. It is empty for
+// a plan that was renamed or never rebuilt.
+func FormerRecord(ctx context.Context, a *Access, plan types.NamespacedName) (v1beta1.ClusterRecordSpec, error) {
+	var newest v1beta1.ClusterRecord
+	page := &v1beta1.ClusterRecordList{}
+	err := a.Pages(ctx, plan.Namespace, page, func() {
+		for _, record := range page.Items {
+			if record.Spec.Plan() == plan.Name && !record.CreationTimestamp.Before(&newest.CreationTimestamp) {
+				newest = record
+			}
+		}
+	})
+	return newest.Spec, err
+}

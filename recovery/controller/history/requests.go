@@ -16,22 +16,27 @@ import (
 
 // RememberRequest stores the run in the record of its cluster before anything else.
 func (s *Store) RememberRequest(ctx context.Context, o recovery.Observation) error {
-	return s.ChangeClusterRecord(ctx, o.Plan.Namespace, o.Plan.Spec.Cluster.Name, func(record *v1beta1.ClusterRecordSpec) error {
-		consent.Remember(record, o.Run)
-		return nil
+	return s.ChangeClusterRecord(ctx, o.Plan.Namespace, o.Plan.Spec.Cluster.Name, func(spec *v1beta1.ClusterRecordSpec) (err error) {
+		spec.FailedCommit, err = record.FailedCommit(ctx, s.Access, spec, o.Plan)
+		consent.Remember(spec, o.Run)
+		return err
 	})
 }
 
 // RememberResult stores what a run did in the records of its clusters. It comes before the run finishes and frees
 // its locks, so the next run finds it there.
 func (s *Store) RememberResult(ctx context.Context, run *v1beta1.RecoveryRun) error {
-	if run.Status.Previous == nil && run.Status.Target == nil {
+	if run.Status.Previous == nil && run.Status.Target == nil && run.Status.Failover == nil {
 		return nil
 	}
 	if err := promotion.RecordDeletion(ctx, s.Access, run); err != nil {
 		return err
 	}
-	for _, cluster := range slices.Compact([]string{recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster}) {
+	clusters := []string{recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster}
+	if f := run.Status.Failover; f != nil && !slices.Contains(clusters, f.PrimaryCluster) {
+		clusters = append(clusters, f.PrimaryCluster)
+	}
+	for _, cluster := range slices.Compact(clusters) {
 		err := s.ChangeClusterRecord(ctx, run.Namespace, cluster, func(spec *v1beta1.ClusterRecordSpec) error {
 			record.AddResult(spec, cluster, run)
 			if cluster != recovery.IncomingSide(run).Cluster {

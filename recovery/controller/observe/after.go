@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // otherLook limits the request for the cluster of another plan, whose management cluster may be lost.
@@ -122,6 +123,11 @@ func (r *Observer) other(
 		}
 	}
 	other.Cluster = r.clusterOf(ctx, plan)
+	known, err := record.Current(ctx, r.Reader, plan.Namespace, plan.Spec.Cluster.Name)
+	if err != nil {
+		other.Cluster.Silent = err.Error()
+	}
+	other.Known = known.IncarnationOf(other.Cluster.UID)
 	return other
 }
 

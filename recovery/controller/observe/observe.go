@@ -82,7 +82,11 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 		return o, err
 	}
 	err := r.planAndLocks(ctx, &o)
-	if err != nil || o.Run.Status.FinishedAt != nil {
+	if err != nil {
+		return o, err
+	}
+	if o.Run.Status.FinishedAt != nil {
+		o.ResultAwaited, err = r.resultAwaited(ctx, o)
 		return o, err
 	}
 	if o.Run.Status.StartedAt == nil {

@@ -176,16 +176,17 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detect.Observation) error {
 	}
 	run := &v1beta1.RecoveryRun{}
 	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: o.Policy.Namespace, Name: outage.Run}, run)
-	if apierrors.IsNotFound(err) {
-		o.Run = &detect.Run{Name: outage.Run, Finished: true, Gone: true}
+	if outage.Result != "" || apierrors.IsNotFound(err) {
+		o.Run = detect.Recall(outage)
 		return nil
 	}
 	if err != nil {
 		return fmt.Errorf("read run %s: %w", outage.Run, err)
 	}
+	stopped := run.Status.Failure != nil && run.Status.Failure.Reason == v1beta1.ReasonCancelled // also if rejected or deleted
 	o.Run = &detect.Run{
 		Name: run.Name, Finished: run.Status.FinishedAt != nil, Succeeded: run.Status.FinishedAt != nil && run.Status.Failure == nil,
-		Untouched: teardown.Untouched(run), Cancelled: run.Spec.Cancel != nil || consent.Rejected(run),
+		Untouched: teardown.Untouched(run), Cancelled: run.Spec.Cancel != nil || stopped,
 		Unfenced: failover.MayRevive(run), AwaitsApproval: recovery.PhaseOf(run) == v1beta1.PhaseApproval,
 	}
 	return nil
@@ -219,10 +220,7 @@ func (r *Reconciler) runsSince(ctx context.Context, o *detect.Observation) error
 		return fmt.Errorf("list runs: %w", err)
 	}
 	for i := range all.Items {
-		run, plan := &all.Items[i], detect.PlanOf(o.Policy, outage)
-		concerns := recovery.OutgoingSide(run).Plan == plan || recovery.IncomingSide(run).Plan == plan
-		end := run.Status.FinishedAt
-		if concerns && run.Spec.Operation != v1beta1.OperationDrill && (end == nil || end.After(outage.ConfirmedAt.Time)) {
+		if run := &all.Items[i]; detect.Concerns(o.Policy, outage, run) {
 			o.Since = append(o.Since, run)
 		}
 	}

@@ -117,6 +117,7 @@ func (r *Reconciler) act(
 	s.Signals = signalsOf(o, s.Signals)
 	s.Cluster = o.Watched
 	outage, now := s.LastOutage(), metav1.NewMicroTime(o.Now)
+	detect.RecordResult(outage, o.Run)
 	switch d.Action {
 	case detect.Confirm:
 		dead := cmp.Or(o.Cluster, o.Vanished)
@@ -128,6 +129,7 @@ func (r *Reconciler) act(
 			return nil, nil, err
 		}
 		outage.Attempts++
+		outage.Result, outage.Untouched = "", false
 		outage.Run, s.LastRequestedAt = name, &now
 		verb := "proposed"
 		if o.Automatic() {
