@@ -36,4 +36,4 @@ spec:
   mode: Propose
   unhealthy:
     for: 5s   # for a real cluster, allow more than a restart of its API server takes
-  action: {operation: Failover, to: {name: shop-us}}
+  standbyRef: {name: shop-us}

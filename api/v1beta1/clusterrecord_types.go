@@ -84,11 +84,12 @@ type ClusterRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256
 	Leftovers []RecordedLeftover `json:"leftovers,omitempty"`
-	// MisdirectedDrill is the copy of the last drill in whose place another cluster answered. Refloat does not
+	// MisdirectedDrill names the copy of the last drill in whose place another cluster answered. Refloat does not
 	// delete that Cluster, and starts no drill while it exists.
 	//
 	// +optional
-	MisdirectedDrill *DrillCopy `json:"misdirectedDrill,omitempty"`
+	// +kubebuilder:validation:MaxLength=63
+	MisdirectedDrill string `json:"misdirectedDrill,omitempty"`
 	// Active says which cluster serves the users of this one. The first failover sets it.
 	//
 	// +optional
@@ -302,20 +303,6 @@ type RecordedLeftover struct {
 	LeftAt metav1.MicroTime `json:"leftAt"`
 }
 
-// DrillCopy is the temporary Cluster of a drill.
-type DrillCopy struct {
-	// Name of the Cluster object.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=63
-	Name string `json:"name"`
-	// Run is the drill.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=253
-	Run string `json:"run"`
-}
-
 // Compromise marks a cluster and its repository as not trusted. All runs then use a recovery point from before the attack,
 // create new CA keys, and leave Flux and Argo CD suspended.
 type Compromise struct {
@@ -389,19 +376,11 @@ type ActiveStatus struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Cluster string `json:"cluster"`
-	// UID of the Cluster when it became active.
-	//
-	// +optional
-	UID types.UID `json:"uid,omitempty"`
 	// Epoch increases with each failover, before a cluster is touched. A cluster with a lower epoch is not active.
 	//
 	// +required
 	Epoch int64 `json:"epoch"`
-	// Since is when the last failover ended.
-	//
-	// +optional
-	Since metav1.MicroTime `json:"since,omitzero"`
-	// Run is the name of that failover.
+	// Run is the name of the last failover that ended.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=253

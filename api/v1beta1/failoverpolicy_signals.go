@@ -27,22 +27,13 @@ type Signal struct {
 	//
 	// +optional
 	HTTP *HTTPSignal `json:"http,omitempty"`
-}
-
-// ClusterCondition is a condition that Cluster API sets on the Cluster.
-//
-// +kubebuilder:validation:Enum=RemoteConnectionProbe;ControlPlaneAvailable;WorkersAvailable;InfrastructureReady
-type ClusterCondition string
-
-// APIServerSignal checks the API server of the cluster.
-type APIServerSignal struct {
-	// Interval between two checks.
+	// Interval between two checks of the API server or the URL.
 	//
 	// +optional
 	// +kubebuilder:default="1.5s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('10m')",message="must be at least 1s and at most 10m"
 	Interval *metav1.Duration `json:"interval,omitempty"`
-	// UnreachableAfter is how long the API server must not answer before the signal fails. If it
+	// UnreachableAfter is how long the server must not answer before the signal fails. If it
 	// refuses connections or reports that it is not ready, the signal fails at once. No answer can
 	// also mean a slow server or a network problem.
 	//
@@ -51,6 +42,14 @@ type APIServerSignal struct {
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="must be at least 1s and at most 24h"
 	UnreachableAfter *metav1.Duration `json:"unreachableAfter,omitempty"`
 }
+
+// ClusterCondition is a condition that Cluster API sets on the Cluster.
+//
+// +kubebuilder:validation:Enum=RemoteConnectionProbe;ControlPlaneAvailable;WorkersAvailable;InfrastructureReady
+type ClusterCondition string
+
+// APIServerSignal checks the API server of the cluster.
+type APIServerSignal struct{}
 
 // HTTPSignal checks a URL.
 type HTTPSignal struct {
@@ -71,16 +70,4 @@ type HTTPSignal struct {
 	//
 	// +optional
 	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
-	// Interval between two checks.
-	//
-	// +optional
-	// +kubebuilder:default="1.5s"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('10m')",message="must be at least 1s and at most 10m"
-	Interval *metav1.Duration `json:"interval,omitempty"`
-	// UnreachableAfter is how long the URL must not answer before the signal fails.
-	//
-	// +optional
-	// +kubebuilder:default="45s"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="must be at least 1s and at most 24h"
-	UnreachableAfter *metav1.Duration `json:"unreachableAfter,omitempty"`
 }

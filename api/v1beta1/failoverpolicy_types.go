@@ -62,7 +62,7 @@ const (
 
 // FailoverPolicySpec sets when a cluster counts as dead and what Refloat does then.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.action) || !has(self.action.to) || self.action.to.name != self.planRef.name",message="action.to and planRef must be different plans"
+// +kubebuilder:validation:XValidation:rule="!has(self.standbyRef) || self.standbyRef.name != self.planRef.name",message="standbyRef and planRef must be different plans"
 type FailoverPolicySpec struct {
 	// PlanRef names a plan in the same namespace. The policy watches its cluster. If a plan has
 	// several policies, only the oldest one acts.
@@ -83,16 +83,19 @@ type FailoverPolicySpec struct {
 	// +optional
 	// +kubebuilder:default={}
 	Unhealthy UnhealthyRule `json:"unhealthy,omitzero"`
-	// Breaker stops all policies while many clusters look dead at once.
+	// MaxUnhealthyClusters is how many of all watched clusters may look dead: a number, or a
+	// percentage, rounded down. One cluster may always look dead. With more, the breaker stops the policy,
+	// because a fault in the network or the management cluster is more likely.
 	//
 	// +optional
-	// +kubebuilder:default={}
-	Breaker BreakerRule `json:"breaker,omitzero"`
-	// Action is the run to create when the cluster is dead.
+	// +kubebuilder:default="30%"
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? int(self) >= 1 && int(self) <= 10000 : string(self).matches('^([0-9]|[1-9][0-9]|100)%$')",message="must be a number of at least 1, or 0% to 100%"
+	MaxUnhealthyClusters *intstr.IntOrString `json:"maxUnhealthyClusters,omitempty"`
+	// StandbyRef names the plan whose cluster takes over in a failover. Without it, the policy rebuilds the dead cluster.
 	//
 	// +optional
-	// +kubebuilder:default={}
-	Action FailoverAction `json:"action,omitzero"`
+	StandbyRef *PlanReference `json:"standbyRef,omitempty"`
 	// Cooldown is the minimum time between two runs of the policy. After a run that was withdrawn
 	// before it changed anything, it is at most five minutes.
 	//
@@ -112,7 +115,7 @@ type FailoverPolicySpec struct {
 // UnhealthyRule sets when a cluster counts as dead.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.quorum) || !has(self.signals) || self.quorum <= size(self.signals)",message="quorum must not be greater than the number of signals"
-// +kubebuilder:validation:XValidation:rule="!has(self.signals) || !has(self.__for__) || self.signals.all(s, (!has(s.apiServer) || !has(s.apiServer.interval) || duration(s.apiServer.interval) <= duration(self.__for__)) && (!has(s.http) || !has(s.http.interval) || duration(s.http.interval) <= duration(self.__for__)))",message="the interval of a signal must not be longer than for, because the signal must fail more than once in that time"
+// +kubebuilder:validation:XValidation:rule="!has(self.signals) || !has(self.__for__) || self.signals.all(s, has(s.condition) || !has(s.interval) || duration(s.interval) <= duration(self.__for__))",message="the interval of a signal must not be longer than for, because the signal must fail more than once in that time"
 // +kubebuilder:validation:XValidation:rule="!has(self.quorum) || has(self.signals) || self.quorum == 1",message="quorum must be 1 without signals, because Refloat then only checks the API server"
 type UnhealthyRule struct {
 	// For is how long the signals must fail without interruption.
@@ -141,47 +144,6 @@ type UnhealthyRule struct {
 	// +kubebuilder:validation:MaxItems=16
 	Signals []Signal `json:"signals,omitempty"`
 }
-
-// BreakerRule stops all policies while many clusters look dead at once. Then a fault in the network
-// or the management cluster is more likely.
-type BreakerRule struct {
-	// MaxUnhealthyClusters is how many of all watched clusters may look dead: a number, or a
-	// percentage, rounded down. One cluster may always look dead.
-	//
-	// +optional
-	// +kubebuilder:default="30%"
-	// +kubebuilder:validation:XIntOrString
-	// +kubebuilder:validation:XValidation:rule="type(self) == int ? int(self) >= 1 && int(self) <= 10000 : string(self).matches('^([0-9]|[1-9][0-9]|100)%$')",message="must be a number of at least 1, or 0% to 100%"
-	MaxUnhealthyClusters *intstr.IntOrString `json:"maxUnhealthyClusters,omitempty"`
-}
-
-// FailoverAction is the run to create when a cluster is dead.
-//
-// +kubebuilder:validation:XValidation:rule="(has(self.operation) && self.operation == 'Failover') == has(self.to)",message="operation Failover requires to, the plan that takes over; operation Rebuild does not allow it"
-type FailoverAction struct {
-	// Operation is Rebuild (delete and recreate the cluster) or Failover (switch to the cluster of
-	// another plan).
-	//
-	// +optional
-	// +kubebuilder:default=Rebuild
-	Operation FailoverOperation `json:"operation,omitempty"`
-	// To names the plan whose cluster takes over in a Failover.
-	//
-	// +optional
-	To *PlanReference `json:"to,omitempty"`
-}
-
-// FailoverOperation is the operation that a policy starts.
-//
-// +kubebuilder:validation:Enum=Rebuild;Failover
-type FailoverOperation string
-
-const (
-	// FailoverByRebuild deletes and recreates the cluster.
-	FailoverByRebuild FailoverOperation = "Rebuild"
-	// FailoverToStandby switches to the cluster of another plan.
-	FailoverToStandby FailoverOperation = "Failover"
-)
 
 // Conditions of a policy, in addition to Ready.
 const (

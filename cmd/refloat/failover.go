@@ -202,8 +202,8 @@ func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1beta1
 		return nil, explain(err, "find the standby of plan "+plan.Name)
 	}
 	for i := range policies.Items {
-		if spec := &policies.Items[i].Spec; spec.PlanRef.Name == plan.Name && spec.Action.To != nil {
-			return findPlan(ctx, c, plan.Namespace, spec.Action.To.Name)
+		if spec := &policies.Items[i].Spec; spec.PlanRef.Name == plan.Name && spec.StandbyRef != nil {
+			return findPlan(ctx, c, plan.Namespace, spec.StandbyRef.Name)
 		}
 	}
 	return nil, usageError("no standby is named. Set spec.failover.to of plan %s, or give --to for a single plan", plan.Name)

@@ -105,7 +105,7 @@ func (t *trial) prepareActive(ctx context.Context, clusters *capi.Clusters) erro
 	if err := clusters.MarkActive(ctx, obs.Incarnation, 1, true); err != nil {
 		return err
 	}
-	active := v1beta1.ActiveStatus{Plan: standbyPlan, Cluster: standbyCluster, UID: obs.UID, Epoch: 1, Since: metav1.NowMicro(), Run: earlier}
+	active := v1beta1.ActiveStatus{Plan: standbyPlan, Cluster: standbyCluster, Epoch: 1, Run: earlier}
 	return t.client.Create(ctx, &v1beta1.ClusterRecord{
 		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: clusterName},
 		Spec:       v1beta1.ClusterRecordSpec{Active: &v1beta1.ActiveRole{ActiveStatus: active}},

@@ -73,7 +73,7 @@ func TestExamplesFitTogether(t *testing.T) {
 	}
 	for _, policy := range objectsOf[v1beta1.FailoverPolicy](t, all, "FailoverPolicy") {
 		refers(policy, "RecoveryPlan", policy.Spec.PlanRef.Name)
-		refers(policy, "RecoveryPlan", policy.Spec.Action.To.Name)
+		refers(policy, "RecoveryPlan", policy.Spec.StandbyRef.Name)
 	}
 	for _, notifier := range objectsOf[v1beta1.Notifier](t, all, "Notifier") {
 		selects(notifier, notifier.Spec.PlanSelector)

@@ -21,7 +21,7 @@ import (
 
 // noBreaker is for the policies of parallel tests. The breaker counts the clusters of all policies, and would open if two
 // tests killed theirs at the same time.
-var noBreaker = v1beta1.BreakerRule{MaxUnhealthyClusters: new(intstr.FromString("100%"))}
+var noBreaker = new(intstr.FromString("100%"))
 
 // awaitPolicy watches a policy until holds returns true.
 func awaitPolicy(t *testing.T, name, what string, holds func(*v1beta1.FailoverPolicy) bool) *v1beta1.FailoverPolicy {
@@ -69,17 +69,17 @@ func TestPolicy(t *testing.T) {
 	// The policy has no cooldown and more than one attempt, so only a rejection keeps it from another run.
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: s.name}}
 	policy.Spec = v1beta1.FailoverPolicySpec{
-		PlanRef:   v1beta1.PlanReference{Name: s.name},
-		Unhealthy: v1beta1.UnhealthyRule{RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
-		Cooldown:  &metav1.Duration{},
-		Breaker:   noBreaker,
+		PlanRef:              v1beta1.PlanReference{Name: s.name},
+		Unhealthy:            v1beta1.UnhealthyRule{RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
+		Cooldown:             &metav1.Duration{},
+		MaxUnhealthyClusters: noBreaker,
 	}
 	check(t, managementClient(t).Create(t.Context(), policy))
 	awaitPolicy(t, s.name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "AsExpected"))
 	chat := notified(t, s.name)
 
 	s.stepWithoutDeletion(t, "a user rejects a rebuild", func(t *testing.T, s *story) { proposalIsRejected(t, s, chat) })
-	patchByHand(t, managed(t, planAPI, "FailoverPolicy", s.name), `{"spec":{"action":{"operation":"Failover","to":{"name":"`+beacon+`"}}}}`)
+	patchByHand(t, managed(t, planAPI, "FailoverPolicy", s.name), `{"spec":{"standbyRef":{"name":"`+beacon+`"}}}`)
 	s.stepWithoutDeletion(t, "the cluster works again", func(t *testing.T, s *story) { proposalIsWithdrawn(t, s, chat) })
 	s.step(t, "a user approves a failover", func(t *testing.T, s *story) { proposalIsApproved(t, s, chat) })
 	check(t, managementClient(t).Delete(t.Context(), policy))

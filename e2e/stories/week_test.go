@@ -86,8 +86,8 @@ func (w *week) night(day string, meanwhile func()) {
 func (w *week) outage() {
 	t := w.T
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: w.plan}, Spec: v1beta1.FailoverPolicySpec{
-		PlanRef: v1beta1.PlanReference{Name: w.plan}, Mode: v1beta1.FailoverAutomatic, Action: v1beta1.FailoverAction{Operation: v1beta1.FailoverByRebuild},
-		Breaker: noBreaker,
+		PlanRef: v1beta1.PlanReference{Name: w.plan}, Mode: v1beta1.FailoverAutomatic,
+		MaxUnhealthyClusters: noBreaker,
 	}}
 	check(t, managementClient(t).Create(t.Context(), policy))
 	awaitPolicy(t, w.plan, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, v1beta1.ReasonAsExpected))

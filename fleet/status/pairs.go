@@ -30,7 +30,7 @@ func (x *index) addPairs(in *Objects) {
 	}
 	for i := range in.Policies {
 		p := &in.Policies[i]
-		if to := p.Spec.Action.To; to != nil {
+		if to := p.Spec.StandbyRef; to != nil {
 			x.pair(p.Namespace, p.Spec.PlanRef.Name, to.Name, false)
 		}
 	}

@@ -74,7 +74,7 @@ func TestRoles(t *testing.T) {
 	byPlan := func(in *objects) { in.Plans[0].Spec.Failover = &v1beta1.PlanFailover{To: spare} }
 	byPolicy := func(in *objects) {
 		in.Policies = []v1beta1.FailoverPolicy{{ObjectMeta: named("p")}}
-		in.Policies[0].Spec.PlanRef.Name, in.Policies[0].Spec.Action.To = "dev", spare
+		in.Policies[0].Spec.PlanRef.Name, in.Policies[0].Spec.StandbyRef = "dev", spare
 	}
 	active := func(plan string) func(*objects) {
 		return func(in *objects) { in.Plans[0].Status.Active = &v1beta1.ActiveStatus{Plan: plan} }

@@ -166,7 +166,7 @@ func (f *fleet) nightly(p *v1beta1.RecoveryPlan) {
 func (f *fleet) propose(p *v1beta1.RecoveryPlan, standby string) {
 	policy := add(f, p.Name, &v1beta1.FailoverPolicy{})
 	policy.Spec.PlanRef.Name = p.Name
-	policy.Spec.Action = v1beta1.FailoverAction{Operation: v1beta1.FailoverToStandby, To: &v1beta1.PlanReference{Name: standby}}
+	policy.Spec.StandbyRef = &v1beta1.PlanReference{Name: standby}
 	policy.Status.Conditions = condition(v1beta1.ConditionReady, metav1.ConditionFalse)
 	policy.Status.Conditions[0].Message = "a run of this policy would fail now: plan " + standby + " cannot be rebuilt"
 	r := f.run(p.Name+"-outage", p.Name, v1beta1.OperationRebuild, 2*time.Minute)

@@ -36,17 +36,17 @@ func nameFree(ctx context.Context, s *Subject) []Finding {
 func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	record, err := c.ClusterRecord(ctx, run.Namespace, run.Status.Pinned.Plan.Cluster.Name)
 	left := record.MisdirectedDrill
-	if err != nil || left == nil {
+	if err != nil || left == "" {
 		return err
 	}
-	_, obs, err := c.Observe(ctx, run, left.Name)
+	_, obs, err := c.Observe(ctx, run, left)
 	if err != nil || !obs.Exists {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonDrillRefused,
-		"Cluster %s/%s of drill %s still exists, because another cluster answered in its place. "+
-			"Find out which one (refloat why %[3]s), then delete the Cluster",
-		run.Namespace, left.Name, left.Run)
+		"Cluster %s/%s of an earlier drill still exists, because another cluster answered in its place. "+
+			"Run refloat why for that drill to find out which one, then delete the Cluster",
+		run.Namespace, left)
 }
 
 // isolated checks that a drill's cluster shares nothing with the live one.

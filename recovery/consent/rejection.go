@@ -5,12 +5,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// Rejected reports whether a run failed because a user rejected it.
-func Rejected(run *v1beta1.RecoveryRun) bool {
-	f := run.Status.Failure
-	return f != nil && f.Reason == v1beta1.ReasonCancelled && f.Cause == v1beta1.ReasonCalledOff
-}
-
 // rejected cancels a run that a user has rejected, also if another user has approved it. The rules about a second
 // person do not apply, because a rejection deletes nothing.
 func rejected(o recovery.Observation) *recovery.Decision {

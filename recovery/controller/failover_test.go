@@ -154,7 +154,7 @@ func TestFailoverAndBack(t *testing.T) {
 	}
 	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-	if s := plan.Status.Active; s == nil || s.Plan != "other" || s.Cluster != "spare" || s.UID != w.uid("spare") || s.Epoch != 1 || s.Run != "over" {
+	if s := plan.Status.Active; s == nil || s.Plan != "other" || s.Cluster != "spare" || s.Epoch != 1 || s.Run != "over" {
 		t.Errorf("the plan says %+v", plan.Status.Active)
 	}
 	if run.Status.Loss == nil || run.Status.Loss.Unreadable == "" {

@@ -88,7 +88,9 @@ func (w *storing) repeat(policy *v1beta1.FailoverPolicy, name string) string {
 	w.must(w.store.Store.Delete(w.t.Context(), policy))
 	policy.ResourceVersion, policy.Status.LastOutage().Attempts, policy.Status.LastOutage().OverAt = "", 1, new(metav1.NewMicroTime(w.clock.Now()))
 	w.must(w.store.Store.Create(w.t.Context(), policy))
-	w.deleteFinishedRuns()
+	if policy.Spec.StandbyRef != nil { // the record alone has to allow the repetition
+		w.deleteFinishedRuns()
+	}
 	run := detect.RepetitionOf(detect.Observation{Policy: policy, Failed: failed}, "again")
 	w.must(w.store.Store.Create(w.t.Context(), run))
 	return run.Name
@@ -111,7 +113,7 @@ func ignoresLoss(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1beta
 func TestPolicyFallsBack(t *testing.T) {
 	automatic := v1beta1.FailoverPolicySpec{Mode: v1beta1.FailoverAutomatic}
 	toStandby := automatic
-	toStandby.Action = v1beta1.FailoverAction{Operation: v1beta1.FailoverToStandby, To: &v1beta1.PlanReference{Name: "other"}}
+	toStandby.StandbyRef = &v1beta1.PlanReference{Name: "other"}
 	failing := func(t *testing.T, spec v1beta1.FailoverPolicySpec) (*storing, *v1beta1.FailoverPolicy, string) {
 		w := newStoring(t, ignoresLoss)
 		w.standby()
@@ -191,7 +193,7 @@ func TestFailoverAndPoints(t *testing.T) {
 		w.breakStore()
 		w.failsWith(w.start("over", v1beta1.OperationFailover, graceful), v1beta1.ReasonUnrecoverable, "no recovery point is stored for plan plan")
 		_, name := w.outage(v1beta1.FailoverPolicySpec{
-			Mode: v1beta1.FailoverAutomatic, Action: v1beta1.FailoverAction{Operation: v1beta1.FailoverToStandby, To: &v1beta1.PlanReference{Name: "other"}},
+			Mode: v1beta1.FailoverAutomatic, StandbyRef: &v1beta1.PlanReference{Name: "other"},
 		})
 		w.succeeds(name)
 	})

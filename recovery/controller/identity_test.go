@@ -59,7 +59,7 @@ func TestDrillNeverTakesAnotherClusterForItsOwn(t *testing.T) {
 				t.Errorf("clusters %v, deleted %v", got, w.deletes)
 			}
 			w.requestRun("next", v1beta1.OperationDrill)
-			w.failsWith("next", "DrillRefused", "of drill run still exists")
+			w.failsWith("next", "DrillRefused", "of an earlier drill still exists")
 		})
 	}
 }

@@ -323,7 +323,7 @@ func TestFailedTeardownGivesASuspendedClusterToNoHub(t *testing.T) {
 
 func TestFailoverAndSuspension(t *testing.T) {
 	toStandby := v1beta1.FailoverPolicySpec{Mode: v1beta1.FailoverAutomatic}
-	toStandby.Action = v1beta1.FailoverAction{Operation: v1beta1.FailoverToStandby, To: &v1beta1.PlanReference{Name: "other"}}
+	toStandby.StandbyRef = &v1beta1.PlanReference{Name: "other"}
 	ofOther := func(s *v1beta1.RecoveryRunSpec) { s.PlanRef.Name = "other" }
 	begin := func(t *testing.T) *storing {
 		w := withFlux(t)

@@ -18,7 +18,7 @@ func PlanOf(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage) string {
 func Following(spec v1beta1.FailoverPolicySpec, standby string) v1beta1.FailoverPolicySpec {
 	spec.PlanRef.Name = standby
 	spec.Mode = v1beta1.FailoverPropose
-	spec.Action = v1beta1.FailoverAction{}
+	spec.StandbyRef = nil
 	signals := slices.DeleteFunc(slices.Clone(spec.Unhealthy.Signals), func(s v1beta1.Signal) bool { return s.HTTP != nil })
 	probed := slices.ContainsFunc(signals, func(s v1beta1.Signal) bool { return s.APIServer != nil || s.Name == DefaultSignal })
 	if len(signals) < len(spec.Unhealthy.Signals) && !probed {

@@ -33,7 +33,7 @@ func RunFor(o Observation, plan *v1beta1.RecoveryPlan, reason string) *v1beta1.R
 		}
 		run.Spec.Proposal.Evidence = append(run.Spec.Proposal.Evidence, Clip(line))
 	}
-	if to := policy.Spec.Action.To; policy.Spec.Action.Operation == v1beta1.FailoverToStandby && to != nil {
+	if to := policy.Spec.StandbyRef; to != nil {
 		run.Spec.Operation = v1beta1.OperationFailover
 		run.Spec.Failover = &v1beta1.FailoverRequest{To: *to}
 		run.Spec.Expect.State = v1beta1.ExpectDead

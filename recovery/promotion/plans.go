@@ -101,7 +101,7 @@ func Standbys(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, 
 		takesOver[active.Plan] = true
 	}
 	for _, p := range policies.Items {
-		if to := p.Spec.Action.To; to != nil && p.Spec.PlanRef.Name == plan.Name {
+		if to := p.Spec.StandbyRef; to != nil && p.Spec.PlanRef.Name == plan.Name {
 			takesOver[to.Name] = true
 		}
 	}

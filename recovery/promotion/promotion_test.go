@@ -149,7 +149,7 @@ func TestApplyAndStandbys(t *testing.T) {
 	scheme := runtime.NewScheme()
 	must(t, v1beta1.AddToScheme(scheme))
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod"}}
-	policy.Spec.PlanRef.Name, policy.Spec.Action.To = "prod", &v1beta1.PlanReference{Name: "standby"}
+	policy.Spec.PlanRef.Name, policy.Spec.StandbyRef = "prod", &v1beta1.PlanReference{Name: "standby"}
 	plan := planFrom("prod", "qa")
 	plan.Annotations = map[string]string{keys.AnnotationChangedBy: "lin"}
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(plan, planFrom("qa", ""), At(planFrom("standby", "qa"), "a"), policy).Build()

@@ -40,7 +40,7 @@ func AddResult(record *v1beta1.ClusterRecordSpec, cluster string, run *v1beta1.R
 			addTarget(record, run)
 		}
 	} else if failure := run.Status.Failure; failure != nil && drill.Misdirected(failure) {
-		record.MisdirectedDrill = &v1beta1.DrillCopy{Name: target.Name, Run: run.Name}
+		record.MisdirectedDrill = target.Name
 	}
 }
 

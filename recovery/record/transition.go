@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -88,9 +86,7 @@ func (r *Records) markActive(ctx context.Context, run *v1beta1.RecoveryRun, inc 
 // Commit ends the transition with the new cluster active, and copies that to the plan's status.
 func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
 	run, to, epoch := o.Run, o.Run.Status.Failover.To, o.Run.Status.Failover.ActiveEpoch
-	active := v1beta1.ActiveStatus{
-		Plan: to.Plan, Cluster: to.Cluster, UID: run.Status.Target.UID, Epoch: epoch, Since: metav1.NewMicroTime(o.Now), Run: run.Name,
-	}
+	active := v1beta1.ActiveStatus{Plan: to.Plan, Cluster: to.Cluster, Epoch: epoch, Run: run.Name}
 	if err := r.markActive(ctx, run, run.Status.Target, epoch, true); err != nil {
 		return err
 	}

@@ -85,9 +85,14 @@ spec:
                         minLength: 1
                         type: string
                       clusterDigest:
-                        description: ClusterDigest identifies the Cluster API manifests
-                          of the cluster that takes over.
+                        description: |-
+                          ClusterDigest identifies the Cluster API manifests of the cluster that takes over. It is empty if no run may
+                          continue with that cluster, because it was replaced or deleted.
                         maxLength: 256
+                        type: string
+                      clusterUID:
+                        description: ClusterUID is the UID of the Cluster that the
+                          failed run created or found.
                         type: string
                       plan:
                         description: Plan is the plan of the cluster that takes over.
@@ -110,18 +115,22 @@ spec:
                         - name
                         - uid
                         type: object
+                      stage:
+                        description: Stage says what became of the cluster that takes
+                          over.
+                        enum:
+                        - Begun
+                        - Untouched
+                        - Touched
+                        - CommitFailed
+                        type: string
                       startedAt:
-                        description: StartedAt is when that run started.
+                        description: StartedAt is when that run started, or the one
+                          that it continued.
                         format: date-time
                         type: string
-                      untouched:
-                        description: |-
-                          Untouched is true if earlier runs left that cluster alone. It is false if an earlier, unfinished
-                          failover may have created it or sent users to it.
-                        type: boolean
                     required:
                     - cluster
-                    - clusterDigest
                     - plan
                     - run
                     - startedAt
@@ -132,15 +141,8 @@ spec:
                     minLength: 1
                     type: string
                   run:
-                    description: Run is the name of that failover.
+                    description: Run is the name of the last failover that ended.
                     maxLength: 253
-                    type: string
-                  since:
-                    description: Since is when the last failover ended.
-                    format: date-time
-                    type: string
-                  uid:
-                    description: UID of the Cluster when it became active.
                     type: string
                 required:
                 - cluster
@@ -188,7 +190,8 @@ spec:
                       created.
                     type: string
                   commit:
-                    description: Commit is the full hash.
+                    description: Commit is the full hash. It is empty after the drill
+                      of a second plan, which can have other manifests at that commit.
                     maxLength: 64
                     type: string
                   digest:
@@ -209,7 +212,6 @@ spec:
                     maxLength: 253
                     type: string
                 required:
-                - commit
                 - finishedAt
                 - message
                 - run
@@ -442,21 +444,10 @@ spec:
                 x-kubernetes-list-type: atomic
               misdirectedDrill:
                 description: |-
-                  MisdirectedDrill is the copy of the last drill in whose place another cluster answered. Refloat does not
+                  MisdirectedDrill names the copy of the last drill in whose place another cluster answered. Refloat does not
                   delete that Cluster, and starts no drill while it exists.
-                properties:
-                  name:
-                    description: Name of the Cluster object.
-                    maxLength: 63
-                    type: string
-                  run:
-                    description: Run is the drill.
-                    maxLength: 253
-                    type: string
-                required:
-                - name
-                - run
-                type: object
+                maxLength: 63
+                type: string
               plans:
                 description: Plans are the plans that have rebuilt or deleted the
                   cluster, the latest first. Their holds outlive them.

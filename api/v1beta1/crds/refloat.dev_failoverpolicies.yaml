@@ -76,54 +76,6 @@ spec:
             description: Spec sets when a cluster counts as dead and what Refloat
               does then.
             properties:
-              action:
-                default: {}
-                description: Action is the run to create when the cluster is dead.
-                properties:
-                  operation:
-                    default: Rebuild
-                    description: |-
-                      Operation is Rebuild (delete and recreate the cluster) or Failover (switch to the cluster of
-                      another plan).
-                    enum:
-                    - Rebuild
-                    - Failover
-                    type: string
-                  to:
-                    description: To names the plan whose cluster takes over in a Failover.
-                    properties:
-                      name:
-                        description: Name of the plan.
-                        maxLength: 253
-                        minLength: 1
-                        type: string
-                    required:
-                    - name
-                    type: object
-                type: object
-                x-kubernetes-validations:
-                - message: operation Failover requires to, the plan that takes over;
-                    operation Rebuild does not allow it
-                  rule: (has(self.operation) && self.operation == 'Failover') == has(self.to)
-              breaker:
-                default: {}
-                description: Breaker stops all policies while many clusters look dead
-                  at once.
-                properties:
-                  maxUnhealthyClusters:
-                    anyOf:
-                    - type: integer
-                    - type: string
-                    default: 30%
-                    description: |-
-                      MaxUnhealthyClusters is how many of all watched clusters may look dead: a number, or a
-                      percentage, rounded down. One cluster may always look dead.
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: must be a number of at least 1, or 0% to 100%
-                      rule: 'type(self) == int ? int(self) >= 1 && int(self) <= 10000
-                        : string(self).matches(''^([0-9]|[1-9][0-9]|100)%$'')'
-                type: object
               cooldown:
                 default: 1h
                 description: |-
@@ -140,6 +92,20 @@ spec:
                 maximum: 10
                 minimum: 1
                 type: integer
+              maxUnhealthyClusters:
+                anyOf:
+                - type: integer
+                - type: string
+                default: 30%
+                description: |-
+                  MaxUnhealthyClusters is how many of all watched clusters may look dead: a number, or a
+                  percentage, rounded down. One cluster may always look dead. With more, the breaker stops the policy,
+                  because a fault in the network or the management cluster is more likely.
+                x-kubernetes-int-or-string: true
+                x-kubernetes-validations:
+                - message: must be a number of at least 1, or 0% to 100%
+                  rule: 'type(self) == int ? int(self) >= 1 && int(self) <= 10000
+                    : string(self).matches(''^([0-9]|[1-9][0-9]|100)%$'')'
               mode:
                 default: Propose
                 description: Mode is Propose (a user must approve each run) or Automatic
@@ -152,6 +118,18 @@ spec:
                 description: |-
                   PlanRef names a plan in the same namespace. The policy watches its cluster. If a plan has
                   several policies, only the oldest one acts.
+                properties:
+                  name:
+                    description: Name of the plan.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+              standbyRef:
+                description: StandbyRef names the plan whose cluster takes over in
+                  a failover. Without it, the policy rebuilds the dead cluster.
                 properties:
                   name:
                     description: Name of the plan.
@@ -202,26 +180,6 @@ spec:
                         apiServer:
                           description: APIServer checks whether the API server of
                             the cluster is ready and can write a Lease.
-                          properties:
-                            interval:
-                              default: 1.5s
-                              description: Interval between two checks.
-                              type: string
-                              x-kubernetes-validations:
-                              - message: must be at least 1s and at most 10m
-                                rule: duration(self) >= duration('1s') && duration(self)
-                                  <= duration('10m')
-                            unreachableAfter:
-                              default: 45s
-                              description: |-
-                                UnreachableAfter is how long the API server must not answer before the signal fails. If it
-                                refuses connections or reports that it is not ready, the signal fails at once. No answer can
-                                also mean a slow server or a network problem.
-                              type: string
-                              x-kubernetes-validations:
-                              - message: must be at least 1s and at most 24h
-                                rule: duration(self) >= duration('1s') && duration(self)
-                                  <= duration('24h')
                           type: object
                         condition:
                           description: |-
@@ -237,14 +195,6 @@ spec:
                           description: HTTP checks a URL that the cluster serves,
                             or that of a prober at another site.
                           properties:
-                            interval:
-                              default: 1.5s
-                              description: Interval between two checks.
-                              type: string
-                              x-kubernetes-validations:
-                              - message: must be at least 1s and at most 10m
-                                rule: duration(self) >= duration('1s') && duration(self)
-                                  <= duration('10m')
                             secretRef:
                               description: |-
                                 SecretRef names a Secret in the namespace of the policy with ca.crt (a private CA) and token
@@ -265,15 +215,6 @@ spec:
                               maximum: 599
                               minimum: 100
                               type: integer
-                            unreachableAfter:
-                              default: 45s
-                              description: UnreachableAfter is how long the URL must
-                                not answer before the signal fails.
-                              type: string
-                              x-kubernetes-validations:
-                              - message: must be at least 1s and at most 24h
-                                rule: duration(self) >= duration('1s') && duration(self)
-                                  <= duration('24h')
                             url:
                               description: URL to request.
                               maxLength: 1024
@@ -285,11 +226,31 @@ spec:
                           required:
                           - url
                           type: object
+                        interval:
+                          default: 1.5s
+                          description: Interval between two checks of the API server
+                            or the URL.
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be at least 1s and at most 10m
+                            rule: duration(self) >= duration('1s') && duration(self)
+                              <= duration('10m')
                         name:
                           description: Name of the signal, for status and reports.
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
+                        unreachableAfter:
+                          default: 45s
+                          description: |-
+                            UnreachableAfter is how long the server must not answer before the signal fails. If it
+                            refuses connections or reports that it is not ready, the signal fails at once. No answer can
+                            also mean a slow server or a network problem.
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be at least 1s and at most 24h
+                            rule: duration(self) >= duration('1s') && duration(self)
+                              <= duration('24h')
                       required:
                       - name
                       type: object
@@ -310,9 +271,8 @@ spec:
                 - message: the interval of a signal must not be longer than for, because
                     the signal must fail more than once in that time
                   rule: '!has(self.signals) || !has(self.__for__) || self.signals.all(s,
-                    (!has(s.apiServer) || !has(s.apiServer.interval) || duration(s.apiServer.interval)
-                    <= duration(self.__for__)) && (!has(s.http) || !has(s.http.interval)
-                    || duration(s.http.interval) <= duration(self.__for__)))'
+                    has(s.condition) || !has(s.interval) || duration(s.interval) <=
+                    duration(self.__for__))'
                 - message: quorum must be 1 without signals, because Refloat then
                     only checks the API server
                   rule: '!has(self.quorum) || has(self.signals) || self.quorum ==
@@ -321,9 +281,8 @@ spec:
             - planRef
             type: object
             x-kubernetes-validations:
-            - message: action.to and planRef must be different plans
-              rule: '!has(self.action) || !has(self.action.to) || self.action.to.name
-                != self.planRef.name'
+            - message: standbyRef and planRef must be different plans
+              rule: '!has(self.standbyRef) || self.standbyRef.name != self.planRef.name'
           status:
             description: Status is the observed state of a policy.
             properties:
@@ -456,6 +415,14 @@ spec:
                         when the policy stopped waiting for that.
                       format: date-time
                       type: string
+                    result:
+                      description: Result is how that run ended. It is empty until
+                        then. Only after Failed does the policy make another attempt.
+                      enum:
+                      - Succeeded
+                      - Failed
+                      - Cancelled
+                      type: string
                     run:
                       description: Run is the last run that the policy created.
                       maxLength: 253
@@ -465,8 +432,8 @@ spec:
                       format: date-time
                       type: string
                     untouched:
-                      description: Untouched is true if the outage ended before that
-                        run changed anything.
+                      description: Untouched is true if that run or the outage ended
+                        before the run changed anything.
                       type: boolean
                   required:
                   - clusterUID

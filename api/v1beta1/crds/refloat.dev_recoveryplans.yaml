@@ -1730,15 +1730,8 @@ spec:
                     minLength: 1
                     type: string
                   run:
-                    description: Run is the name of that failover.
+                    description: Run is the name of the last failover that ended.
                     maxLength: 253
-                    type: string
-                  since:
-                    description: Since is when the last failover ended.
-                    format: date-time
-                    type: string
-                  uid:
-                    description: UID of the Cluster when it became active.
                     type: string
                 required:
                 - cluster

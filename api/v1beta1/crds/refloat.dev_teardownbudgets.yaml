@@ -259,17 +259,12 @@ spec:
                       description: Run is the name of the run.
                       maxLength: 253
                       type: string
-                    takenAt:
-                      description: TakenAt is when the run took the slot.
-                      format: date-time
-                      type: string
                     uid:
                       description: UID of the run.
                       type: string
                   required:
                   - cluster
                   - run
-                  - takenAt
                   - uid
                   type: object
                 maxItems: 512

@@ -11,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/detect"
 )
@@ -151,8 +150,8 @@ type judgment struct {
 	verdict detect.Verdict
 	barrier detect.Barrier
 	// open is true when the breaker was open when the previous process ended.
-	open bool
-	rule v1beta1.BreakerRule
+	open  bool
+	limit *intstr.IntOrString
 	// automatic is true for policies whose runs need no approval.
 	automatic bool
 }
@@ -171,8 +170,8 @@ func (b *board) judge(key client.ObjectKey, j judgment, now time.Time) (detect.B
 		b.breakers[key] = own
 	}
 	own.most, own.automatic = detect.DefaultMaxUnhealthy, j.automatic
-	if j.rule.MaxUnhealthyClusters != nil {
-		own.most = *j.rule.MaxUnhealthyClusters
+	if j.limit != nil {
+		own.most = *j.limit
 	}
 	from := now
 	if w := b.known[key]; w != nil {

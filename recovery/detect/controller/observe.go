@@ -86,7 +86,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionArmed)
 	o.Breaker, o.From = r.board.judge(key, judgment{
 		verdict: detect.Judge(o.Samples, int(policy.Spec.Unhealthy.Quorum)), barrier: o.Barrier,
-		open: armed != nil && armed.Reason == v1beta1.ReasonBreakerOpen, rule: policy.Spec.Breaker,
+		open: armed != nil && armed.Reason == v1beta1.ReasonBreakerOpen, limit: policy.Spec.MaxUnhealthyClusters,
 		automatic: o.Automatic(),
 	}, o.Now)
 	return o, plan, nil

@@ -88,19 +88,14 @@ func (r *Reconciler) samples(policy *v1beta1.FailoverPolicy, seen capi.Observati
 
 // timingOf returns the interval and timeouts of a signal that is probed.
 func timingOf(signal *v1beta1.Signal) detect.ProbeTiming {
-	var interval, unreachableAfter *metav1.Duration
 	timeout := probe.Timeout
-	switch {
-	case signal.APIServer != nil:
-		interval, unreachableAfter = signal.APIServer.Interval, signal.APIServer.UnreachableAfter
+	if signal.APIServer != nil {
 		timeout = probe.Longest
-	case signal.HTTP != nil:
-		interval, unreachableAfter = signal.HTTP.Interval, signal.HTTP.UnreachableAfter
 	}
 	return detect.ProbeTiming{
-		Every:            detect.OrDefault(interval, detect.DefaultInterval),
+		Every:            detect.OrDefault(signal.Interval, detect.DefaultInterval),
 		Timeout:          timeout,
-		UnreachableAfter: detect.OrDefault(unreachableAfter, detect.DefaultUnreachableAfter),
+		UnreachableAfter: detect.OrDefault(signal.UnreachableAfter, detect.DefaultUnreachableAfter),
 	}
 }
 

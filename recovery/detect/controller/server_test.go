@@ -105,8 +105,6 @@ func refuseInvalidPolicies(t *testing.T, w *world) {
 		says   string
 	}{
 		"standby is the primary": {failOverTo("prod"), "must be different plans"},
-		"a failover to nowhere":  {func(s *spec) { s.Action.Operation = v1beta1.FailoverToStandby }, "Failover requires to"},
-		"a rebuild somewhere":    {func(s *spec) { s.Action.To = &v1beta1.PlanReference{Name: "other"} }, "Rebuild does not allow it"},
 		"more than all signals":  {func(s *spec) { s.Unhealthy.Quorum = 2 }, "quorum must be 1"},
 		"a signal of no kind":    {signal(v1beta1.Signal{}), "set exactly one"},
 		"a signal of two kinds":  {signal(twoKinds), "set exactly one"},

@@ -127,7 +127,7 @@ func watching(cached client.Reader, plans func(client.Object) []string) handler.
 			if watched := activePlan(ctx, cached, p); watched != nil && slices.Contains(names, watched.Name) {
 				return true
 			}
-			return slices.Contains(names, p.Spec.PlanRef.Name) || p.Spec.Action.To != nil && slices.Contains(names, p.Spec.Action.To.Name)
+			return slices.Contains(names, p.Spec.PlanRef.Name) || p.Spec.StandbyRef != nil && slices.Contains(names, p.Spec.StandbyRef.Name)
 		})
 	}
 }

@@ -120,7 +120,7 @@ func (w *world) policy(name string, change func(*v1beta1.FailoverPolicySpec)) *v
 	w.mu.Lock()
 	w.clusters[name] = newCluster(name, w.serve)
 	w.mu.Unlock()
-	signal := v1beta1.Signal{Name: "api", APIServer: &v1beta1.APIServerSignal{Interval: seconds(1), UnreachableAfter: seconds(3)}}
+	signal := v1beta1.Signal{Name: "api", APIServer: &v1beta1.APIServerSignal{}, Interval: seconds(1), UnreachableAfter: seconds(3)}
 	p := &v1beta1.FailoverPolicy{ObjectMeta: w.named(name), Spec: v1beta1.FailoverPolicySpec{
 		PlanRef:   v1beta1.PlanReference{Name: name},
 		Unhealthy: v1beta1.UnhealthyRule{For: seconds(1), RecoverFor: seconds(1), Signals: []v1beta1.Signal{signal}},
@@ -144,7 +144,7 @@ func (w *world) healthyPolicy(change func(*v1beta1.FailoverPolicySpec)) *v1beta1
 
 func failOverTo(plan string) func(*v1beta1.FailoverPolicySpec) {
 	return func(s *v1beta1.FailoverPolicySpec) {
-		s.Action = v1beta1.FailoverAction{Operation: v1beta1.FailoverToStandby, To: &v1beta1.PlanReference{Name: plan}}
+		s.StandbyRef = &v1beta1.PlanReference{Name: plan}
 	}
 }
 

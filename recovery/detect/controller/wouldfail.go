@@ -27,26 +27,26 @@ func (r *Reconciler) limits(ctx context.Context, o *detect.Observation, plan *v1
 			"RecoveryPlan %s forbids deleting its cluster (spec.teardown.policy), which this policy requires", plan.Name)
 	}
 	o.ProposesOnly = whyNotAutomatic(policy, plan)
-	to := policy.Spec.Action.To
+	to := policy.Spec.StandbyRef
 	if to == nil {
 		return nil
 	}
 	standby := &v1beta1.RecoveryPlan{}
 	switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: to.Name}, standby); {
 	case apierrors.IsNotFound(err):
-		cannot(v1beta1.ReasonPlanNotFound, "spec.action.to: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
+		cannot(v1beta1.ReasonPlanNotFound, "spec.standbyRef: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
 	case err != nil:
 		return fmt.Errorf("read plan %s: %w", to.Name, err)
 	case standby.Spec.Cluster.Name == plan.Spec.Cluster.Name:
 		cannot(v1beta1.ReasonInvalid,
-			"spec.action.to: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
+			"spec.standbyRef: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
 	}
 	return nil
 }
 
 // deletes reports whether the run of a policy deletes the watched cluster.
 func deletes(policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan) bool {
-	return policy.Spec.Action.Operation != v1beta1.FailoverToStandby ||
+	return policy.Spec.StandbyRef == nil ||
 		plan.Spec.Failover == nil ||
 		plan.Spec.Failover.Fence.Method != v1beta1.FenceHook
 }
@@ -57,7 +57,7 @@ func whyNotAutomatic(policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan)
 		return ""
 	}
 	teardown := plan.Spec.Teardown
-	rebuilds := policy.Spec.Action.Operation != v1beta1.FailoverToStandby
+	rebuilds := policy.Spec.StandbyRef == nil
 	allowsUnknownLoss := teardown.Loss.Policy == v1beta1.LossWarn || teardown.Loss.Unreachable == v1beta1.UnreachableAllowRebuild
 	switch {
 	case deletes(policy, plan) && teardown.Policy == v1beta1.TeardownNeedsApproval:
@@ -82,7 +82,7 @@ func (r *Reconciler) whyRunWouldFail(ctx context.Context, policy *v1beta1.Failov
 		return ""
 	}
 	why := planProblem(policy, plan, plans.Items)
-	if why != "" || policy.Spec.Action.Operation != v1beta1.FailoverToStandby || plan.Spec.Failover == nil {
+	if why != "" || policy.Spec.StandbyRef == nil || plan.Spec.Failover == nil {
 		return why
 	}
 	for _, ref := range hookSecrets(plan.Spec.Failover) {
@@ -97,8 +97,8 @@ func (r *Reconciler) whyRunWouldFail(ctx context.Context, policy *v1beta1.Failov
 // planProblem checks the conditions and the active clusters of the plans.
 func planProblem(policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan, plans []v1beta1.RecoveryPlan) string {
 	makes := plan.Name
-	if policy.Spec.Action.To != nil {
-		makes = policy.Spec.Action.To.Name
+	if policy.Spec.StandbyRef != nil {
+		makes = policy.Spec.StandbyRef.Name
 	}
 	for i := range plans {
 		p := &plans[i]
