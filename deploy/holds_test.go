@@ -61,7 +61,7 @@ func (u *users) hubs() {
 		Source: v1beta1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1beta1.ClusterTemplate{Name: "hubbed", Path: "capi"},
 		State: []v1beta1.StatePath{{Path: "state"}},
 	}}
-	u.must(json.Unmarshal([]byte(`[{"name":"a","kubeConfig":{"secretRef":{"name":"hub"}},"argoCD":{"namespace":"argocd","secretName":"a"}}]`), &plan.Spec.Hubs))
+	u.must(json.Unmarshal([]byte(`[{"name":"a","kubeConfig":{"secretRef":{"name":"hub"}},"type":"ArgoCD","namespace":"argocd","objectName":"a"}]`), &plan.Spec.Hubs))
 	const refused = "adam cannot add or change a hub"
 	u.tries("adam", plan, refused)
 	u.must(u.as("").Create(u.t.Context(), plan))

@@ -5,10 +5,17 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // ConditionRegistered of a run is True when every hub of the plan has the new cluster.
 const ConditionRegistered = "Registered"
 
+// HubType is the kind of a hub. Each but Hook has a file in recovery/hub.
+//
+// +kubebuilder:validation:Enum=ArgoCD;Flux;OCM;Hook
+type HubType string
+
 // Hub is a system that manages the cluster from outside.
 //
-// +kubebuilder:validation:XValidation:rule="[has(self.argoCD), has(self.flux), has(self.ocm), has(self.hook)].exists_one(x, x)",message="set exactly one of argoCD, flux, ocm and hook"
-// +kubebuilder:validation:XValidation:rule="has(self.kubeConfig) != has(self.hook)",message="argoCD, flux and ocm require kubeConfig, also if the hub is the management cluster; a hook does not use it"
+// +kubebuilder:validation:XValidation:rule="has(self.hook) == (self.type == 'Hook')",message="the type Hook requires hook, and no other type uses it"
+// +kubebuilder:validation:XValidation:rule="has(self.kubeConfig) != (self.type == 'Hook')",message="kubeConfig is required, also if the hub is the management cluster; the type Hook does not use it"
+// +kubebuilder:validation:XValidation:rule="!(self.type in ['ArgoCD', 'Flux']) || has(self.__namespace__) && has(self.objectName)",message="the types ArgoCD and Flux require namespace and objectName"
+// +kubebuilder:validation:XValidation:rule="!(self.type in ['ArgoCD', 'Flux', 'Hook']) || !has(self.labels) && !has(self.__import__)",message="the types ArgoCD, Flux and Hook use neither labels nor import"
 // +kubebuilder:validation:XValidation:rule="!has(self.announce) || !self.announce || has(self.hook)",message="announce requires a hook"
 type Hub struct {
 	// Name of the hub, for status and reports.
@@ -17,22 +24,45 @@ type Hub struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
+	// Type is the kind of the hub. OCM is for Open Cluster Management and Red Hat ACM.
+	//
+	// +required
+	Type HubType `json:"type"`
 	// KubeConfig is the access to the hub. Refloat never uses its own rights there.
 	//
 	// +optional
 	KubeConfig *KubeConfigReference `json:"kubeConfig,omitempty"`
-	// ArgoCD is the cluster Secret of a central Argo CD.
+	// ObjectName names the object that stands for the cluster on the hub. For ArgoCD it is the cluster Secret, and for
+	// Flux the Secret that spec.kubeConfig.secretRef of Kustomizations and HelmReleases names. Both must exist. For OCM it
+	// is the ManagedCluster, by default with the name of the cluster. An object that exists must have the annotation
+	// refloat.dev/registered-by: NAMESPACE/PLAN.
 	//
 	// +optional
-	ArgoCD *HubSecret `json:"argoCD,omitempty"`
-	// Flux is the Secret that spec.kubeConfig.secretRef of Kustomizations and HelmReleases names.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
+	ObjectName string `json:"objectName,omitempty"`
+	// Namespace of that object, if its kind has one.
 	//
 	// +optional
-	Flux *HubSecret `json:"flux,omitempty"`
-	// OCM is the ManagedCluster in Open Cluster Management or Red Hat ACM.
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Namespace string `json:"namespace,omitempty"`
+	// Labels to set on that object. Its other labels stay. For OCM, the label
+	// cluster.open-cluster-management.io/clusterset selects the ManagedClusterSet.
 	//
 	// +optional
-	OCM *HubManagedCluster `json:"ocm,omitempty"`
+	// +kubebuilder:validation:MaxProperties=64
+	Labels map[string]string `json:"labels,omitempty"`
+	// ClusterRole is the role of the hub in the new cluster. The default is cluster-admin.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	ClusterRole string `json:"clusterRole,omitempty"`
+	// Import is for a hub with an agent. It is Auto (the default: the hub installs its agent with a kubeconfig from
+	// Refloat) or None (Git or another tool installs the agent).
+	//
+	// +optional
+	Import HubImport `json:"import,omitempty"`
 	// Hook is an endpoint that registers and detaches the cluster. It gets no credentials.
 	//
 	// +optional
@@ -51,28 +81,6 @@ type Hub struct {
 	Timeout metav1.Duration `json:"timeout,omitzero"`
 }
 
-// HubSecret is a Secret on the hub. It must exist and have the annotation
-// refloat.dev/registered-by: NAMESPACE/PLAN.
-type HubSecret struct {
-	// Namespace of the Secret.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	Namespace string `json:"namespace"`
-	// SecretName is the name of the Secret.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
-	SecretName string `json:"secretName"`
-	// ClusterRole is the role of the hub in the new cluster. The default is cluster-admin.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=253
-	ClusterRole string `json:"clusterRole,omitempty"`
-}
-
 // HubImport sets how the agent of the hub gets into the cluster.
 //
 // +kubebuilder:validation:Enum=Auto;None
@@ -84,25 +92,3 @@ const (
 	// HubImportNone gives the hub no credentials, because Git or another tool installs the agent.
 	HubImportNone HubImport = "None"
 )
-
-// HubManagedCluster is a ManagedCluster. If it exists, it must have the annotation
-// refloat.dev/registered-by: NAMESPACE/PLAN.
-type HubManagedCluster struct {
-	// Name of the ManagedCluster. The default is the name of the cluster.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	Name string `json:"name,omitempty"`
-	// Labels to set on the ManagedCluster. Its other labels stay. The label
-	// cluster.open-cluster-management.io/clusterset selects its ManagedClusterSet.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxProperties=64
-	Labels map[string]string `json:"labels,omitempty"`
-	// Import is Auto (the default: ACM installs its agent with a kubeconfig from Refloat) or None
-	// (Git or another tool installs the agent).
-	//
-	// +optional
-	Import HubImport `json:"import,omitempty"`
-}

@@ -23,10 +23,10 @@ const spoke = "spoke"
 
 // hubsOfSpoke is a part of a plan. It takes the timeout for Argo CD and the URL of the hook.
 const hubsOfSpoke = `  hubs:
-    - {name: argo, kubeConfig: {secretRef: {name: spoke-hub}}, argoCD: {namespace: spoke, secretName: argo}, timeout: %s}
-    - {name: flux, kubeConfig: {secretRef: {name: spoke-hub}}, flux: {namespace: spoke, secretName: flux}}
-    - {name: acm, kubeConfig: {secretRef: {name: spoke-hub}}, ocm: {labels: {tier: dev, cluster.open-cluster-management.io/clusterset: europe}}}
-    - {name: inventory, hook: {url: "%s"}}
+    - {name: argo, kubeConfig: {secretRef: {name: spoke-hub}}, type: ArgoCD, namespace: spoke, objectName: argo, timeout: %s}
+    - {name: flux, kubeConfig: {secretRef: {name: spoke-hub}}, type: Flux, namespace: spoke, objectName: flux}
+    - {name: acm, kubeConfig: {secretRef: {name: spoke-hub}}, type: OCM, labels: {tier: dev, cluster.open-cluster-management.io/clusterset: europe}}
+    - {name: inventory, type: Hook, hook: {url: "%s"}}
 `
 
 // TestHubs uses the management cluster as every kind of hub, with the rights from the guides. The test

@@ -18,10 +18,10 @@ import (
 )
 
 var (
-	hookHub = v1beta1.Hub{Name: "cmdb", Hook: &v1beta1.Hook{URL: "https://cmdb.example.com"}, Timeout: metav1.Duration{Duration: 10 * time.Second}}
+	hookHub = v1beta1.Hub{Name: "cmdb", Type: "Hook", Hook: &v1beta1.Hook{URL: "https://cmdb.example.com"}, Timeout: metav1.Duration{Duration: 10 * time.Second}}
 	// brokenHub has no kubeconfig Secret.
 	brokenHub = v1beta1.Hub{
-		Name: "argo", ArgoCD: &v1beta1.HubSecret{Namespace: "argocd", SecretName: "dev"}, Timeout: hookHub.Timeout,
+		Name: "argo", Type: "ArgoCD", Namespace: "argocd", ObjectName: "dev", Timeout: hookHub.Timeout,
 		KubeConfig: &v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "missing"}},
 	}
 )

@@ -47,9 +47,8 @@ func (c credentials) kubeconfig(name string) ([]byte, error) {
 // tokenSource returns a token of an account in the new cluster.
 type tokenSource func(context.Context, kubernetes.Interface, *corev1.ServiceAccount) (string, error)
 
-// credentials creates the account of the hub in the new cluster, if needed. An empty role is
-// cluster-admin.
-func (s *session) credentials(ctx context.Context, role string, issue tokenSource) (credentials, error) {
+// credentials creates the account of the hub in the new cluster, if needed.
+func (s *session) credentials(ctx context.Context, issue tokenSource) (credentials, error) {
 	config, err := s.Workload(ctx)
 	if err != nil {
 		return credentials{}, err
@@ -59,7 +58,7 @@ func (s *session) credentials(ctx context.Context, role string, issue tokenSourc
 		return credentials{}, fmt.Errorf("connect to Cluster %s: %w", s.Cluster, err)
 	}
 	name, labels := manifests.HubAccountPrefix+s.Hub.Name, map[string]string{keys.LabelAccess: "true"}
-	if err := s.bind(ctx, cluster, name, cmp.Or(role, "cluster-admin")); err != nil {
+	if err := s.bind(ctx, cluster, name, cmp.Or(s.Hub.ClusterRole, "cluster-admin")); err != nil {
 		return credentials{}, err
 	}
 	account, err := cluster.CoreV1().ServiceAccounts(metav1.NamespaceSystem).Apply(ctx,

@@ -26,20 +26,20 @@ const (
 
 var applications = schema.GroupVersionResource{Group: "argoproj.io", Version: "v1alpha1", Resource: "applications"}
 
-var argoCDKind = kind{
-	matches:  func(hub v1beta1.Hub) bool { return hub.ArgoCD != nil },
-	resource: secretsResource,
-	step:     (*session).argoCD,
+func init() {
+	kinds["ArgoCD"] = kind{
+		resource: secretsResource,
+		step:     (*session).argoCD,
+	}
 }
 
 func (s *session) argoCD(ctx context.Context) (recovery.Answer, error) {
-	ref := s.Hub.ArgoCD
-	secret, err := s.editSecret(ctx, ref, func(secret *corev1.Secret) error {
+	secret, err := s.editSecret(ctx, func(secret *corev1.Secret) error {
 		switch {
 		case secret.Labels[argoSecretType] != "cluster":
-			return refused("%s on the hub is not a cluster Secret of Argo CD: it lacks the label %s=cluster", secretName(ref), argoSecretType)
+			return refused("%s on the hub is not a cluster Secret of Argo CD: it lacks the label %s=cluster", s.secretName(), argoSecretType)
 		case sameServer(string(secret.Data["server"]), argoInCluster):
-			return refused("%s on the hub is for the cluster that Argo CD runs on; name the Secret of Cluster %s", secretName(ref), s.Cluster)
+			return refused("%s on the hub is for the cluster that Argo CD runs on; name the Secret of Cluster %s", s.secretName(), s.Cluster)
 		case s.Step == v1beta1.CallDetach:
 			if skips, _ := strconv.ParseBool(secret.Annotations[argoSkip]); !skips {
 				delete(secret.Annotations, argoSkip) // "false" is not the pause of a user
@@ -51,7 +51,7 @@ func (s *session) argoCD(ctx context.Context) (recovery.Answer, error) {
 		if s.Step == v1beta1.CallReattach {
 			return nil
 		}
-		c, err := s.credentials(ctx, ref.ClusterRole, lastingToken)
+		c, err := s.credentials(ctx, lastingToken)
 		if err != nil {
 			return err
 		}
@@ -61,9 +61,9 @@ func (s *session) argoCD(ctx context.Context) (recovery.Answer, error) {
 		return recovery.Answer{}, err
 	}
 	if s.Step != v1beta1.CallRegister {
-		return s.toggled(secretName(ref)), nil
+		return s.toggled(s.secretName()), nil
 	}
-	message := fmt.Sprintf("%s points to %s", secretName(ref), secret.Data["server"])
+	message := fmt.Sprintf("%s points to %s", s.secretName(), secret.Data["server"])
 	return recovery.Answer{Message: message, Warning: s.stranded(ctx, secret)}, nil
 }
 

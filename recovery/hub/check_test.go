@@ -20,7 +20,7 @@ import (
 func TestCheck(t *testing.T) {
 	apply(t, clusterSecret("checked", ours, "https://old"),
 		`{apiVersion: v1, kind: Secret, metadata: {name: checked-flux, namespace: default, annotations: {`+ours+`}}, stringData: {value: old}}`)
-	flux := request(t, v1beta1.Hub{Name: "flux", Flux: &v1beta1.HubSecret{Namespace: "default", SecretName: "checked-flux"}})
+	flux := request(t, v1beta1.Hub{Name: "flux", Type: "Flux", Namespace: "default", ObjectName: "checked-flux"})
 	for name, r := range map[string]Request{"checked": argo(t, "checked"), "checked-flux": flux} {
 		before := readSecret(t, "default", name)
 		if got, err := Check(t.Context(), r); err != nil || got != (Checked{}) || readSecret(t, "default", name).ResourceVersion != before.ResourceVersion {
@@ -42,7 +42,7 @@ func TestCheckFindsMissingRights(t *testing.T) {
 	must(t, err)
 	reader := rest.AnonymousClientConfig(plane.Config)
 	reader.BearerToken = token.Status.Token
-	secret, managed := argo(t, "read-only"), request(t, v1beta1.Hub{Name: "acm", OCM: &v1beta1.HubManagedCluster{Name: "new", Labels: map[string]string{ocmClusterSet: "europe"}}})
+	secret, managed := argo(t, "read-only"), request(t, v1beta1.Hub{Name: "acm", Type: "OCM", ObjectName: "new", Labels: map[string]string{ocmClusterSet: "europe"}})
 	secret.Kubeconfig, managed.Kubeconfig = kubeconfigOf(t, reader), kubeconfigOf(t, reader)
 
 	eventually(t, func() error { // until the role is in force

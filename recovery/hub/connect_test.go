@@ -64,7 +64,7 @@ func TestBadAnswers(t *testing.T) {
 		},
 	} {
 		url, ca := serve(t, handler)
-		r := request(t, v1beta1.Hub{Name: "acm", OCM: &v1beta1.HubManagedCluster{}})
+		r := request(t, v1beta1.Hub{Name: "acm", Type: "OCM"})
 		r.Kubeconfig = kubeconfigOf(t, &rest.Config{Host: url, BearerToken: "token", TLSClientConfig: rest.TLSClientConfig{CAData: ca}})
 		if err := fails(t, r, v1beta1.CallDetach, want); strings.Contains(err.Error(), "canary") {
 			t.Errorf("the error quotes the answer: %v", err)

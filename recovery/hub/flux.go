@@ -17,19 +17,20 @@ var fluxKeys = []string{"value", "value.yaml"}
 // detachedPrefix hides a key from Flux. Without a kubeconfig, Flux neither applies nor prunes.
 const detachedPrefix = "detached."
 
-var fluxKind = kind{
-	matches:  func(hub v1beta1.Hub) bool { return hub.Flux != nil },
-	resource: secretsResource,
-	step:     (*session).flux,
-	detached: func(registration metav1.Object) bool {
-		secret, ok := registration.(*corev1.Secret)
-		return ok && hasHiddenKubeconfig(secret)
-	},
+func init() {
+	kinds["Flux"] = kind{
+		resource: secretsResource,
+		step:     (*session).flux,
+		detached: func(registration metav1.Object) bool {
+			secret, ok := registration.(*corev1.Secret)
+			return ok && hasHiddenKubeconfig(secret)
+		},
+	}
 }
 
 func (s *session) flux(ctx context.Context) (recovery.Answer, error) {
-	ref, server := s.Hub.Flux, ""
-	edited, err := s.editSecret(ctx, ref, func(secret *corev1.Secret) error {
+	var server string
+	edited, err := s.editSecret(ctx, func(secret *corev1.Secret) error {
 		if s.Step == v1beta1.CallDetach {
 			renameKeys(secret, "", detachedPrefix)
 			return nil
@@ -38,7 +39,7 @@ func (s *session) flux(ctx context.Context) (recovery.Answer, error) {
 		if s.Step == v1beta1.CallReattach {
 			return nil
 		}
-		c, err := s.credentials(ctx, ref.ClusterRole, lastingToken)
+		c, err := s.credentials(ctx, lastingToken)
 		if err != nil {
 			return err
 		}
@@ -56,14 +57,14 @@ func (s *session) flux(ctx context.Context) (recovery.Answer, error) {
 	}
 	if s.Step == v1beta1.CallDetach && !hasHiddenKubeconfig(edited) {
 		return recovery.Answer{
-			Message: secretName(ref) + " is not paused",
-			Warning: secretName(ref) + " has no key value or value.yaml; if Flux reads another key, change it to value",
+			Message: s.secretName() + " is not paused",
+			Warning: s.secretName() + " has no key value or value.yaml; if Flux reads another key, change it to value",
 		}, nil
 	}
 	if s.Step != v1beta1.CallRegister {
-		return s.toggled(secretName(ref)), nil
+		return s.toggled(s.secretName()), nil
 	}
-	return recovery.Answer{Message: secretName(ref) + " points to " + server}, nil
+	return recovery.Answer{Message: s.secretName() + " points to " + server}, nil
 }
 
 // hasHiddenKubeconfig reports whether a Secret has a kubeconfig that is hidden from Flux.

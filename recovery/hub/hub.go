@@ -2,7 +2,7 @@
 // and registers the next one. It deletes nothing on a hub and removes no label, because hubs answer
 // that by deleting workloads. Every step can be repeated.
 //
-// decide.go says when a run calls a hub, job.go makes the call, and kinds.go lists the kinds of hubs.
+// decide.go says when a run calls a hub, job.go makes the call, and kinds.go says what a kind of hub provides.
 package hub
 
 import (
@@ -66,9 +66,9 @@ func Do(ctx context.Context, r Request) (recovery.Answer, error) {
 }
 
 func open(r Request) (*session, error) {
-	k, known := kindOf(r.Hub)
+	k, known := kinds[r.Hub.Type]
 	if !known {
-		return nil, refused("hub %s has no kind; set one in spec.hubs", r.Hub.Name)
+		return nil, refused("hub %s has the unknown type %q; correct it in spec.hubs", r.Hub.Name, r.Hub.Type)
 	}
 	s, err := connect(r)
 	if err != nil {

@@ -31,7 +31,7 @@ func clusterSecret(name, annotations, server string) string {
 }
 
 func argo(t *testing.T, secret string) Request {
-	return request(t, v1beta1.Hub{Name: "argo", ArgoCD: &v1beta1.HubSecret{Namespace: "default", SecretName: secret}})
+	return request(t, v1beta1.Hub{Name: "argo", Type: "ArgoCD", Namespace: "default", ObjectName: secret})
 }
 
 func TestArgoCD(t *testing.T) {
@@ -74,9 +74,9 @@ func TestArgoCD(t *testing.T) {
 func TestRoleOfTheHub(t *testing.T) {
 	apply(t, clusterSecret("role", ours, "https://old"))
 	r := argo(t, "role")
-	r.Hub.Name, r.Hub.ArgoCD.ClusterRole = "role", "missing"
+	r.Hub.Name, r.Hub.ClusterRole = "role", "missing"
 	fails(t, r, v1beta1.CallRegister, `ClusterRole "missing" (spec.hubs) does not exist`)
-	for _, r.Hub.ArgoCD.ClusterRole = range []string{"cluster-admin", "view"} {
+	for _, r.Hub.ClusterRole = range []string{"cluster-admin", "view"} {
 		succeeds(t, r, v1beta1.CallRegister)
 	}
 	binding, err := kubernetes.NewForConfigOrDie(plane.Config).RbacV1().ClusterRoleBindings().Get(t.Context(), "refloat-hub-role", metav1.GetOptions{})
@@ -153,7 +153,7 @@ users: [{name: a, user: {tokenFile: /var/run/secrets/kubernetes.io/serviceaccoun
 
 func TestFlux(t *testing.T) {
 	apply(t, `{apiVersion: v1, kind: Secret, metadata: {name: flux, namespace: default, annotations: {`+ours+`}}, stringData: {value.yaml: old}}`)
-	r := request(t, v1beta1.Hub{Name: "flux", Flux: &v1beta1.HubSecret{Namespace: "default", SecretName: "flux", ClusterRole: "view"}})
+	r := request(t, v1beta1.Hub{Name: "flux", Type: "Flux", Namespace: "default", ObjectName: "flux", ClusterRole: "view"})
 	succeeds(t, r, v1beta1.CallDetach)
 	if data := readSecret(t, "default", "flux").Data; len(data) != 1 || string(data["detached.value.yaml"]) != "old" {
 		t.Errorf("detached: %s", data)
@@ -179,7 +179,7 @@ func TestDetachClaimsNoPauseThatItDidNotSet(t *testing.T) {
 	if got := readSecret(t, "default", "running").Annotations[argoSkip]; got != "true" {
 		t.Errorf("%s is %q", argoSkip, got)
 	}
-	r := request(t, v1beta1.Hub{Name: "flux", Flux: &v1beta1.HubSecret{Namespace: "default", SecretName: "other-key"}})
+	r := request(t, v1beta1.Hub{Name: "flux", Type: "Flux", Namespace: "default", ObjectName: "other-key"})
 	if result := succeeds(t, r, v1beta1.CallDetach); result.Warning == "" {
 		t.Errorf("no warning: %+v", result)
 	}
@@ -205,17 +205,18 @@ func TestOCM(t *testing.T) {
 		must(t, err)
 		return u
 	}
-	ocm := func(spec v1beta1.HubManagedCluster) Request {
-		return request(t, v1beta1.Hub{Name: "acm", OCM: &spec})
+	ocm := func(spec v1beta1.Hub) Request {
+		spec.Name, spec.Type = "acm", "OCM"
+		return request(t, spec)
 	}
 
-	fails(t, ocm(v1beta1.HubManagedCluster{Name: "foreign"}), v1beta1.CallRegister, "does not belong to this plan")
-	manual := ocm(v1beta1.HubManagedCluster{Name: "manual", Import: v1beta1.HubImportNone})
+	fails(t, ocm(v1beta1.Hub{ObjectName: "foreign"}), v1beta1.CallRegister, "does not belong to this plan")
+	manual := ocm(v1beta1.Hub{ObjectName: "manual", Import: v1beta1.HubImportNone})
 	manual.Workload = func(context.Context) (*rest.Config, error) { return nil, errors.New("credentials were created") }
 	fails(t, manual, v1beta1.CallRegister, "HubAcceptedManagedCluster")
 
 	// The first cluster.
-	r := ocm(v1beta1.HubManagedCluster{Labels: map[string]string{"tier": "dev", ocmClusterSet: "europe"}})
+	r := ocm(v1beta1.Hub{Labels: map[string]string{"tier": "dev", ocmClusterSet: "europe"}})
 	succeeds(t, r, v1beta1.CallDetach)
 	fails(t, r, v1beta1.CallRegister, "the hub has not created namespace dev")
 	apply(t, `{apiVersion: v1, kind: Namespace, metadata: {name: dev}}`, policy("a.audit", "Compliant"), policy("a.quota", "NonCompliant"), policy("a.new", "Pending"))

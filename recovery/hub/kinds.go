@@ -11,13 +11,11 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// kinds are the hubs that Refloat reaches with a kubeconfig. Each is defined in a file of its own.
-var kinds = []kind{argoCDKind, fluxKind, ocmKind}
+// kinds are the hubs that Refloat reaches with a kubeconfig. Each adds itself in a file of its own.
+var kinds = map[v1beta1.HubType]kind{}
 
 // kind is all that Refloat knows about one kind of hub.
 type kind struct {
-	// matches reports whether a hub of a plan is of this kind.
-	matches func(v1beta1.Hub) bool
 	// resource is that of the registration, which is the object that Detach changes.
 	resource schema.GroupVersionResource
 	// step makes one attempt of Detach, Reattach or Register. It must pass the registration to session.owns, and call
@@ -36,16 +34,6 @@ type kind struct {
 	installs func(hub v1beta1.Hub, cluster string) []manifests.ID
 }
 
-// kindOf returns the kind of a hub. It reports false for a hook.
-func kindOf(hub v1beta1.Hub) (kind, bool) {
-	for _, k := range kinds {
-		if k.matches(hub) {
-			return k, true
-		}
-	}
-	return kind{}, false
-}
-
 // Installed returns the objects that the cluster of a plan has because of its hubs: their accounts and their agents.
 func Installed(plan v1beta1.RecoveryPlanSpec) []manifests.ID {
 	var all []manifests.ID
@@ -54,7 +42,7 @@ func Installed(plan v1beta1.RecoveryPlanSpec) []manifests.ID {
 		all = append(all,
 			manifests.ID{Kind: "ServiceAccount", Namespace: "kube-system", Name: account},
 			manifests.ID{Group: "rbac.authorization.k8s.io", Kind: "ClusterRoleBinding", Name: account})
-		if k, _ := kindOf(hub); k.installs != nil {
+		if k := kinds[hub.Type]; k.installs != nil {
 			all = append(all, k.installs(hub, plan.Cluster.Name)...)
 		}
 	}

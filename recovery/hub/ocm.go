@@ -37,26 +37,27 @@ var (
 	leases          = schema.GroupVersionResource{Group: "coordination.k8s.io", Version: "v1", Resource: "leases"}
 )
 
-var ocmKind = kind{
-	matches:        func(hub v1beta1.Hub) bool { return hub.OCM != nil },
-	resource:       managedClusters,
-	step:           (*session).ocm,
-	registerRights: (*session).ocmRights,
-	installs: func(hub v1beta1.Hub, cluster string) []manifests.ID {
-		policyCopies := manifests.ID{Kind: "Namespace", Name: managedClusterName(hub.OCM, cluster)}
-		return []manifests.ID{verify.Klusterlet(), policyCopies}
-	},
+func init() {
+	kinds["OCM"] = kind{
+		resource:       managedClusters,
+		step:           (*session).ocm,
+		registerRights: (*session).ocmRights,
+		installs: func(hub v1beta1.Hub, cluster string) []manifests.ID {
+			policyCopies := manifests.ID{Kind: "Namespace", Name: managedClusterName(hub, cluster)}
+			return []manifests.ID{verify.Klusterlet(), policyCopies}
+		},
+	}
 }
 
 // managedClusterName returns the name that the hub has for a cluster.
-func managedClusterName(ocm *v1beta1.HubManagedCluster, cluster string) string {
-	return cmp.Or(ocm.Name, cluster)
+func managedClusterName(hub v1beta1.Hub, cluster string) string {
+	return cmp.Or(hub.ObjectName, cluster)
 }
 
 // ocm never deletes the ManagedCluster or clears hubAcceptsClient. The hub would delete the
 // namespace of the cluster with its ManifestWorks, and the agent would delete their workloads.
 func (s *session) ocm(ctx context.Context) (recovery.Answer, error) {
-	name := managedClusterName(s.Hub.OCM, s.Cluster)
+	name := managedClusterName(s.Hub, s.Cluster)
 	object := "ManagedCluster " + name
 	found, err := s.dynamic.Resource(managedClusters).Get(ctx, name, metav1.GetOptions{})
 	switch {
@@ -101,7 +102,7 @@ func (s *session) createManagedCluster(ctx context.Context, name string) (*unstr
 func (s *session) label(cluster *unstructured.Unstructured) {
 	labels := map[string]string{}
 	maps.Copy(labels, cluster.GetLabels())
-	maps.Copy(labels, s.Hub.OCM.Labels)
+	maps.Copy(labels, s.Hub.Labels)
 	if len(labels) > 0 {
 		cluster.SetLabels(labels)
 	}
@@ -143,14 +144,14 @@ func (s *session) startImport(ctx context.Context, cluster *unstructured.Unstruc
 	annotate(cluster, keys.AnnotationImported, string(s.UID)+s.Again)
 	annotate(cluster, keys.AnnotationHeartbeatBeforeImport, heartbeat)
 	allowed := unpause(cluster, ocmDisableImport)
-	if s.Hub.OCM.Import == v1beta1.HubImportNone {
+	if s.Hub.Import == v1beta1.HubImportNone {
 		return nil
 	}
 	if !allowed {
 		return refused("ManagedCluster %s has the annotation %s, which Refloat did not set; remove it to import the cluster",
 			name, ocmDisableImport)
 	}
-	c, err := s.credentials(ctx, "", importToken)
+	c, err := s.credentials(ctx, importToken)
 	if err != nil {
 		return err
 	}
@@ -166,7 +167,7 @@ func (s *session) startImport(ctx context.Context, cluster *unstructured.Unstruc
 // status of the old agent for success. It then marks the request as completed, and stops retrying an
 // import that failed. A request is harmless after the import, because ACM has deleted the Secret.
 func (s *session) continueImport(ctx context.Context, cluster *unstructured.Unstructured) error {
-	if !unpause(cluster, ocmDisableImport) || s.Hub.OCM.Import == v1beta1.HubImportNone {
+	if !unpause(cluster, ocmDisableImport) || s.Hub.Import == v1beta1.HubImportNone {
 		return nil
 	}
 	heartbeat, err := s.heartbeat(ctx, cluster.GetName())
@@ -266,7 +267,7 @@ func (s *session) compliance(ctx context.Context, name string) recovery.Answer {
 
 // ocmRights returns the rights that Register needs, besides reading the registration.
 func (s *session) ocmRights() []right {
-	name := managedClusterName(s.Hub.OCM, s.Cluster)
+	name := managedClusterName(s.Hub, s.Cluster)
 	rights := []right{
 		rightTo("update", managedClusters, "", name),
 		rightTo("get", leases, name, ocmLease),
@@ -282,8 +283,8 @@ func (s *session) ocmRights() []right {
 		}
 		rights = append(rights, rightTo("create", managedClusters, "", ""), accept)
 	}
-	rights = append(rights, joinRights(s.found, s.Hub.OCM.Labels[ocmClusterSet])...)
-	if s.Hub.OCM.Import != v1beta1.HubImportNone {
+	rights = append(rights, joinRights(s.found, s.Hub.Labels[ocmClusterSet])...)
+	if s.Hub.Import != v1beta1.HubImportNone {
 		rights = append(rights, rightTo("create", secretsResource, name, ""), rightTo("update", secretsResource, name, ocmImportSecret))
 	}
 	return rights

@@ -9,18 +9,17 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/keys"
-	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-func secretName(ref *v1beta1.HubSecret) string {
-	return "Secret " + ref.Namespace + "/" + ref.SecretName
+func (s *session) secretName() string {
+	return "Secret " + s.Hub.Namespace + "/" + s.Hub.ObjectName
 }
 
 // editSecret changes a Secret that belongs to the plan, and returns it. It never creates one: that
 // right cannot be limited to a name, and the owner of the hub decides on labels and project.
-func (s *session) editSecret(ctx context.Context, ref *v1beta1.HubSecret, change func(*corev1.Secret) error) (*corev1.Secret, error) {
-	secrets, object := s.kube.CoreV1().Secrets(ref.Namespace), secretName(ref)
-	found, err := secrets.Get(ctx, ref.SecretName, metav1.GetOptions{})
+func (s *session) editSecret(ctx context.Context, change func(*corev1.Secret) error) (*corev1.Secret, error) {
+	secrets, object := s.kube.CoreV1().Secrets(s.Hub.Namespace), s.secretName()
+	found, err := secrets.Get(ctx, s.Hub.ObjectName, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
 		return nil, refused("%s does not exist on the hub; create it with the annotation %s=%s", object, keys.AnnotationRegisteredBy, s.Plan)
 	}

@@ -17,8 +17,7 @@ var inTheWorkloadCluster = []string{
 	"RecoveryPlan.spec.bootstrapSecrets[].namespace",
 	"RecoveryPlan.spec.drill.overrides[].namespace",      // only compared with rendered objects
 	"RecoveryPlan.spec.drill.patches[].target.namespace", // only compared with rendered objects
-	"RecoveryPlan.spec.hubs[].argoCD.namespace",
-	"RecoveryPlan.spec.hubs[].flux.namespace",
+	"RecoveryPlan.spec.hubs[].namespace",
 	"RecoveryPlan.spec.keptSecrets[].namespace",
 	"RecoveryPlan.spec.state[].namespace",
 	"RecoveryPlan.spec.teardown.loss.waivers[].object.namespace",
