@@ -3,6 +3,9 @@ package recovery
 import (
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -10,36 +13,32 @@ import (
 // and then started again, so it must be safe to repeat. See docs/decisions/run.md.
 type Job string
 
-// The jobs of a run.
+// The jobs that all features share. A feature declares its own ones beside its decisions.
 const (
 	// JobPreflight makes the checks before anything changes.
 	JobPreflight Job = "Preflight"
 	// JobRender renders the pinned commit again after a restart. It is ready while the manifests are in memory.
 	JobRender Job = "Render"
-	// JobRecheck repeats the last checks of the preflight after a wait.
-	JobRecheck Job = "Recheck"
-	// JobIsolate takes a compromised cluster away from its plan, and keeps it paused.
-	JobIsolate Job = "Isolate"
-	// JobSurvey lists the external resources of a cluster before its deletion.
-	JobSurvey Job = "Survey"
-	// JobBackup takes the last backup, between the survey and the drain.
-	JobBackup Job = "Backup"
-	// JobDrain releases the external resources.
-	JobDrain Job = "Drain"
-	// JobApply applies the waves, and restores the data.
-	JobApply Job = "Apply"
-	// JobVerify compares the cluster with the manifests.
-	JobVerify Job = "Verify"
 	// JobCall makes one attempt of a Call.
 	JobCall Job = "Call"
 	// JobPoint stores the recovery point of a verified run.
-	JobPoint Job = "Point"
+	JobPoint Job = "RecoveryPointStored"
 	// JobArchive writes the final report to the store. The run finishes when that is recorded.
 	JobArchive Job = "Archive"
 )
 
 // Start returns the decision to start the job.
 func (job Job) Start() Decision { return Decision{Action: StartJob, Job: job} }
+
+// Done reports whether the run has the condition with the name of the job, which says how the job ended.
+func (job Job) Done(run *v1beta1.RecoveryRun) bool {
+	return meta.FindStatusCondition(run.Status.Conditions, string(job)) != nil
+}
+
+// RecordDone sets that condition. The controller calls it for a job that records no result of its own.
+func (job Job) RecordDone(run *v1beta1.RecoveryRun, message string, now time.Time) {
+	SetCondition(run, now, string(job), metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
+}
 
 // Await returns the next step of the job: start it, wait for it, record its result, or fail the run with its
 // Fault. what completes the sentence "waiting for …".

@@ -81,7 +81,7 @@ func RecordPointUsed(run *v1beta1.RecoveryRun, use PointUse, now time.Time) {
 // because that point would become the last verified one while the cluster runs a newer commit.
 func NeedsPoint(run *v1beta1.RecoveryRun) bool {
 	s := run.Status
-	if s.RecoveredAt == nil || meta.FindStatusCondition(s.Conditions, v1beta1.ConditionPointStored) != nil {
+	if s.RecoveredAt == nil || JobPoint.Done(run) {
 		return false
 	}
 	return run.Spec.Operation != v1beta1.OperationDrill || s.Pinned.Point == ""
@@ -95,5 +95,5 @@ func RecordPoint(run *v1beta1.RecoveryRun, name string, err error, now time.Time
 			"no recovery point was stored: "+err.Error())
 		return
 	}
-	SetCondition(run, now, v1beta1.ConditionPointStored, metav1.ConditionTrue, v1beta1.ReasonSucceeded, "recovery point "+name)
+	JobPoint.RecordDone(run, "recovery point "+name, now)
 }

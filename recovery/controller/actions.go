@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -85,5 +87,8 @@ func (r *Reconciler) startJob(ctx context.Context, o recovery.Observation, d rec
 }
 
 func (r *Reconciler) recordJob(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	return r.jobs[d.Job].Record(ctx, o, d)
+	if record := r.jobs[d.Job].Record; record != nil {
+		return record(ctx, o, d)
+	}
+	return r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { d.Job.RecordDone(run, "", now) })
 }

@@ -263,7 +263,7 @@ func TestWaitForAControllerPausesTheBackup(t *testing.T) {
 			return nil
 		},
 	})
-	if w.must(w.r.startJob(t.Context(), recovery.Observation{Run: run}, recovery.JobBackup.Start())); left < recovery.DefaultDataTimeout/2 {
+	if w.must(w.r.startJob(t.Context(), recovery.Observation{Run: run}, teardown.JobBackup.Start())); left < recovery.DefaultDataTimeout/2 {
 		t.Errorf("the backup has %s left", left)
 	}
 }

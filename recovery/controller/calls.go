@@ -56,7 +56,7 @@ func (c callers) table(active *record.Records) action.Table {
 			recovery.CommitActive: action.InOrder(action.Plain(active.Commit), c.Record(failover.RecordCommitted)),
 		},
 		Jobs: map[recovery.Job]action.Job{
-			recovery.JobIsolate: {Run: c.isolate, Record: c.Record(failover.RecordIsolated)},
+			failover.JobIsolate: {Run: c.isolate, Record: c.Record(failover.RecordIsolated)},
 			recovery.JobCall:    {Run: c.call, Record: c.recordOutcome},
 		},
 	}

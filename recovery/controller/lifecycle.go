@@ -116,7 +116,7 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 		if f, none := action.ResultOf[*check.Result](r.Env, run, recovery.JobPreflight); none == nil && f != nil {
 			teardown.RecordLoss(run, f.Loss)
 		}
-		f, none := action.ResultOf[*check.Result](r.Env, run, recovery.JobRecheck)
+		f, none := action.ResultOf[*check.Result](r.Env, run, teardown.JobRecheck)
 		if none == nil && f != nil && f.Loss != (teardown.LossFound{}) {
 			teardown.RecordLossAgain(run, f.Loss, f.LookedAt)
 		}

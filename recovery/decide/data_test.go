@@ -26,13 +26,13 @@ func untilDeletion(o recovery.Observation, survey drain.Survey) (actions []recov
 		action := step(d)
 		actions = append(actions, action)
 		switch action {
-		case starts(recovery.JobSurvey), starts(recovery.JobBackup), starts(recovery.JobDrain):
+		case starts(teardown.JobSurvey), starts(teardown.JobBackup), starts(teardown.JobDrain):
 			o.Jobs[d.Job] = recovery.Work{State: recovery.WorkReady}
-		case records(recovery.JobSurvey):
+		case records(teardown.JobSurvey):
 			teardown.RecordSurvey(o.Run, teardown.Surveyed{Survey: survey}, o.Now)
-		case records(recovery.JobBackup):
+		case records(teardown.JobBackup):
 			teardown.RecordBackup(o.Run, &v1beta1.DataRecord{}, o.Now)
-		case records(recovery.JobDrain):
+		case records(teardown.JobDrain):
 			teardown.RecordDrain(o.Run, drain.Outcome{Complete: true}, o.Now)
 		default:
 			return actions
@@ -43,8 +43,8 @@ func untilDeletion(o recovery.Observation, survey drain.Survey) (actions []recov
 
 func TestBackupComesBeforeTheDrain(t *testing.T) {
 	type actions = []recovery.Action
-	survey, backUp := actions{starts(recovery.JobSurvey), records(recovery.JobSurvey)}, actions{starts(recovery.JobBackup), records(recovery.JobBackup)}
-	release, end := actions{starts(recovery.JobDrain), records(recovery.JobDrain)}, actions{recovery.RecordDelete}
+	survey, backUp := actions{starts(teardown.JobSurvey), records(teardown.JobSurvey)}, actions{starts(teardown.JobBackup), records(teardown.JobBackup)}
+	release, end := actions{starts(teardown.JobDrain), records(teardown.JobDrain)}, actions{recovery.RecordDelete}
 	all, noBackup := slices.Concat(survey, backUp, release, end), slices.Concat(survey, release, end)
 	undrained := func(o *recovery.Observation) { o.Run.Status.Deletion.Drain = nil }
 	ungraceful := func(o *recovery.Observation) { o.Run.Spec.Expect.State = v1beta1.ExpectUnreachable }

@@ -16,6 +16,8 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
+	"github.com/refloat-dev/refloat/recovery/rebuild"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 var t0 = time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
@@ -87,11 +89,11 @@ func work(w recovery.Work) change {
 		case phase.Name == v1beta1.PhasePreflight:
 			o.Jobs[recovery.JobPreflight] = w
 		case phase.Name == v1beta1.PhaseWaves:
-			o.Jobs[recovery.JobApply] = w
+			o.Jobs[rebuild.JobApply] = w
 		case phase.Name == v1beta1.PhaseVerify:
-			o.Jobs[recovery.JobVerify] = w
+			o.Jobs[rebuild.JobVerify] = w
 		default:
-			o.Jobs[recovery.JobSurvey], o.Jobs[recovery.JobBackup], o.Jobs[recovery.JobDrain] = w, w, w
+			o.Jobs[teardown.JobSurvey], o.Jobs[teardown.JobBackup], o.Jobs[teardown.JobDrain] = w, w, w
 		}
 	}
 }
@@ -256,18 +258,18 @@ func TestDecide(t *testing.T) {
 		"bootstrap: usable":           {in(rebuilding, v1beta1.PhaseBootstrap, health(1, "system")), recovery.Advance, ""},
 		"secrets":                     {in(rebuilding, v1beta1.PhaseSecrets), recovery.WriteBootstrapSecrets, ""},
 		"secrets: vanished":           {in(rebuilding, v1beta1.PhaseSecrets, gone()), recovery.Fail, "was deleted during the run"},
-		"waves: not begun":            {in(rebuilding, v1beta1.PhaseWaves), starts(recovery.JobApply), ""},
+		"waves: not begun":            {in(rebuilding, v1beta1.PhaseWaves), starts(rebuild.JobApply), ""},
 		"waves: inputs lost":          {in(rebuilding, v1beta1.PhaseWaves, materials(recovery.Work{})), starts(recovery.JobRender), ""},
 		"waves: running":              {in(rebuilding, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkRunning, Waiting: "Deployment x"})), recovery.Wait, "Deployment x"},
-		"waves: done":                 {in(rebuilding, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply), ""},
+		"waves: done":                 {in(rebuilding, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkReady})), records(rebuild.JobApply), ""},
 		"waves: failed":               {in(rebuilding, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "Deployment x")})), recovery.Fail, "Deployment x"},
 		"waves: vanished":             {in(rebuilding, v1beta1.PhaseWaves, gone(), work(recovery.Work{State: recovery.WorkReady})), recovery.Fail, "was deleted during the run"},
 		"bootstrap: long without":     {in(rebuilding, v1beta1.PhaseBootstrap, health(0, "system"), func(o *recovery.Observation) { o.Now = t0.Add(2 * time.Minute) }), recovery.Wait, "minReadyNodes of the plan to 0"},
 		"verify: no workers yet":      {in(rebuilding, v1beta1.PhaseVerify, wanting), recovery.Wait, "WorkersNotAvailable"},
-		"verify: workers went":        {in(rebuilding, v1beta1.PhaseVerify, wanting, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
-		"verify: not begun":           {in(rebuilding, v1beta1.PhaseVerify), starts(recovery.JobVerify), ""},
+		"verify: workers went":        {in(rebuilding, v1beta1.PhaseVerify, wanting, work(recovery.Work{State: recovery.WorkReady})), records(rebuild.JobVerify), ""},
+		"verify: not begun":           {in(rebuilding, v1beta1.PhaseVerify), starts(rebuild.JobVerify), ""},
 		"verify: inputs lost":         {in(rebuilding, v1beta1.PhaseVerify, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"verify: done":                {in(rebuilding, v1beta1.PhaseVerify, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
+		"verify: done":                {in(rebuilding, v1beta1.PhaseVerify, work(recovery.Work{State: recovery.WorkReady})), records(rebuild.JobVerify), ""},
 		"verify: not marked yet":      {in(rebuilding, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.MarkApplied, ""},
 		"verify: recorded":            {in(rebuilding, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Minute - 1) }), recovery.MarkApplied, ""},
 		"verify: marked": {in(rebuilding, v1beta1.PhaseVerify, recovered, cluster(func(c *recovery.Cluster) {
@@ -376,9 +378,9 @@ func TestEndSeenLate(t *testing.T) {
 		"serving":                 {in(rebuilding, v1beta1.PhaseProvision, late), recovery.Advance},
 		"cluster not made":        {in(rebuilding, v1beta1.PhaseProvision, late, unmade), recovery.Fail},
 		"bootstrapped":            {in(rebuilding, v1beta1.PhaseBootstrap, late, health(1, "system")), recovery.Advance},
-		"applied":                 {in(rebuilding, v1beta1.PhaseWaves, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply)},
+		"applied":                 {in(rebuilding, v1beta1.PhaseWaves, late, work(recovery.Work{State: recovery.WorkReady})), records(rebuild.JobApply)},
 		"apply not begun":         {in(rebuilding, v1beta1.PhaseWaves, late), recovery.Fail},
-		"verified":                {in(rebuilding, v1beta1.PhaseVerify, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify)},
+		"verified":                {in(rebuilding, v1beta1.PhaseVerify, late, work(recovery.Work{State: recovery.WorkReady})), records(rebuild.JobVerify)},
 		"cleanup not begun":       {in(drilling, v1beta1.PhaseCleanup, late), recovery.RecordDelete},
 		"cleanup not sent":        {in(drilling, v1beta1.PhaseCleanup, late, requested), recovery.Delete},
 		"cleanup stuck":           {in(drilling, v1beta1.PhaseCleanup, late, requested, deleting), recovery.MarkLate},

@@ -43,25 +43,25 @@ func TestDrainFirst(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"asked first":               {in(tearingDown, v1beta1.PhaseTeardown, known), starts(recovery.JobSurvey)},
-		"before a rebuild":          {in(rebuilding, v1beta1.PhaseTeardown, known), starts(recovery.JobSurvey)},
-		"after a drill":             {in(drilling, v1beta1.PhaseCleanup, undrained), starts(recovery.JobSurvey)},
+		"asked first":               {in(tearingDown, v1beta1.PhaseTeardown, known), starts(teardown.JobSurvey)},
+		"before a rebuild":          {in(rebuilding, v1beta1.PhaseTeardown, known), starts(teardown.JobSurvey)},
+		"after a drill":             {in(drilling, v1beta1.PhaseCleanup, undrained), starts(teardown.JobSurvey)},
 		"it never answered":         {in(tearingDown, v1beta1.PhaseTeardown), recovery.RecordDelete},
 		"not wanted":                {in(tearingDown, v1beta1.PhaseTeardown, known, skip), recovery.RecordDelete},
 		"deleted by a user":         {in(tearingDown, v1beta1.PhaseTeardown, known, deleting), recovery.RecordDelete},
 		"held":                      {in(tearingDown, v1beta1.PhaseTeardown, known, held), recovery.Fail},
 		"held meanwhile":            {in(tearingDown, v1beta1.PhaseTeardown, begun, held), recovery.Fail},
 		"another process":           {in(tearingDown, v1beta1.PhaseTeardown, known, materials(recovery.Work{})), starts(recovery.JobRender)},
-		"asked":                     {in(tearingDown, v1beta1.PhaseTeardown, known, ready), records(recovery.JobSurvey)},
-		"begun":                     {in(tearingDown, v1beta1.PhaseTeardown, begun), starts(recovery.JobDrain)},
+		"asked":                     {in(tearingDown, v1beta1.PhaseTeardown, known, ready), records(teardown.JobSurvey)},
+		"begun":                     {in(tearingDown, v1beta1.PhaseTeardown, begun), starts(teardown.JobDrain)},
 		"under way":                 {in(tearingDown, v1beta1.PhaseTeardown, begun, running), recovery.Wait},
-		"over":                      {in(tearingDown, v1beta1.PhaseTeardown, begun, ready), records(recovery.JobDrain)},
+		"over":                      {in(tearingDown, v1beta1.PhaseTeardown, begun, ready), records(teardown.JobDrain)},
 		"nothing to do":             {in(tearingDown, v1beta1.PhaseTeardown, ended(v1beta1.DrainNothing)), recovery.RecordDelete},
 		"drained":                   {in(tearingDown, v1beta1.PhaseTeardown, ended(v1beta1.DrainComplete)), recovery.RecordDelete},
 		"out of time":               {in(tearingDown, v1beta1.PhaseTeardown, ended(v1beta1.DrainTimedOut)), recovery.RecordDelete},
 		"deletion recorded already": {in(tearingDown, v1beta1.PhaseTeardown, ended(v1beta1.DrainComplete), requested), recovery.Delete},
 		"late":                      {in(tearingDown, v1beta1.PhaseTeardown, begun, running, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.Fail},
-		"a drill is never late":     {in(drilling, v1beta1.PhaseCleanup, undrained, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), starts(recovery.JobSurvey)},
+		"a drill is never late":     {in(drilling, v1beta1.PhaseCleanup, undrained, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), starts(teardown.JobSurvey)},
 	} {
 		if d := Next(test.o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/record"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // TestOutgoing checks which plan is fenced for each active-cluster record, and which runs complete, undo
@@ -309,8 +310,8 @@ func TestDecideFailover(t *testing.T) {
 		"a budget comes too late for a fence that began": {takingOver(v1beta1.PhaseFence, graceful, epoch, answered("fence"), full), recovery.RecordDelete, ""},
 		"a budget comes before the epoch":                {takingOver(v1beta1.PhaseFence, graceful, full), recovery.Wait, "a slot"},
 		"a loss is not listed again after the hook":      {takingOver(v1beta1.PhaseFence, graceful, epoch, answered("fence"), longFence, at(20*time.Minute)), recovery.RecordDelete, ""},
-		"a loss is listed again after a pause":           {takingOver(v1beta1.PhaseFence, graceful, epoch, paused), starts(recovery.JobRecheck), ""},
-		"a loss is listed again before the epoch":        {takingOver(v1beta1.PhaseFence, graceful, longFence, at(20*time.Minute)), starts(recovery.JobRecheck), ""},
+		"a loss is listed again after a pause":           {takingOver(v1beta1.PhaseFence, graceful, epoch, paused), starts(teardown.JobRecheck), ""},
+		"a loss is listed again before the epoch":        {takingOver(v1beta1.PhaseFence, graceful, longFence, at(20*time.Minute)), starts(teardown.JobRecheck), ""},
 		"cancelled after the epoch":                      {takingOver(v1beta1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1beta1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
 		"another cluster of the name":                    {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
 		"the first switch hook":                          {takingOver(v1beta1.PhaseSwitch), recovery.RecordCall, ""},

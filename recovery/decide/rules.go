@@ -296,7 +296,7 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 	if !CleanupPending(o) {
 		return new(recovery.Failed(o, fault))
 	}
-	draining := o.Jobs[recovery.JobSurvey].State == recovery.WorkRunning || o.Jobs[recovery.JobDrain].State == recovery.WorkRunning
+	draining := o.Jobs[teardown.JobSurvey].State == recovery.WorkRunning || o.Jobs[teardown.JobDrain].State == recovery.WorkRunning
 	switch {
 	case !recovery.CleansUpLate(o.Run):
 		return &recovery.Decision{Action: recovery.MarkLate, Message: fault.Message + "; the deletion continues"}

@@ -141,7 +141,7 @@ func TestOldPreviews(t *testing.T) {
 	old := func(o *recovery.Observation) {
 		o.Now = t0.Add(teardown.PreviewHolds)
 	}
-	preview := func(w recovery.Work) change { return func(o *recovery.Observation) { o.Jobs[recovery.JobRecheck] = w } }
+	preview := func(w recovery.Work) change { return func(o *recovery.Observation) { o.Jobs[teardown.JobRecheck] = w } }
 	looked := func(o *recovery.Observation) {
 		teardown.RecordLossAgain(o.Run, teardown.LossFound{}, t0.Add(time.Minute))
 	}
@@ -160,29 +160,29 @@ func TestOldPreviews(t *testing.T) {
 		want recovery.Action
 	}{
 		"fresh":                {in(tearingDown, v1beta1.PhaseTeardown), recovery.RecordDelete},
-		"old":                  {in(tearingDown, v1beta1.PhaseTeardown, old), starts(recovery.JobRecheck)},
-		"approved since":       {in(tearingDown, v1beta1.PhaseTeardown, asking, approvedBy("grace"), approved), starts(recovery.JobRecheck)},
-		"old, rebuild":         {in(rebuilding, v1beta1.PhaseTeardown, old), starts(recovery.JobRecheck)},
-		"before the drain":     {in(tearingDown, v1beta1.PhaseTeardown, old, pinnedSystem), starts(recovery.JobRecheck)},
-		"a clock set back":     {in(tearingDown, v1beta1.PhaseTeardown, func(o *recovery.Observation) { o.Now = t0.Add(-time.Hour) }), starts(recovery.JobRecheck)},
+		"old":                  {in(tearingDown, v1beta1.PhaseTeardown, old), starts(teardown.JobRecheck)},
+		"approved since":       {in(tearingDown, v1beta1.PhaseTeardown, asking, approvedBy("grace"), approved), starts(teardown.JobRecheck)},
+		"old, rebuild":         {in(rebuilding, v1beta1.PhaseTeardown, old), starts(teardown.JobRecheck)},
+		"before the drain":     {in(tearingDown, v1beta1.PhaseTeardown, old, pinnedSystem), starts(teardown.JobRecheck)},
+		"a clock set back":     {in(tearingDown, v1beta1.PhaseTeardown, func(o *recovery.Observation) { o.Now = t0.Add(-time.Hour) }), starts(teardown.JobRecheck)},
 		"after the turn":       {in(tearingDown, v1beta1.PhaseTeardown, old, under(named("free", time.Hour, recovery.Budget{}))), recovery.TakeSlot},
 		"under way":            {in(tearingDown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkRunning})), recovery.Wait},
-		"found nothing":        {in(tearingDown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkReady})), records(recovery.JobRecheck)},
+		"found nothing":        {in(tearingDown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkReady})), records(teardown.JobRecheck)},
 		"found something":      {in(tearingDown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("WouldLose", "1 object")})), recovery.Fail},
 		"looked again":         {in(tearingDown, v1beta1.PhaseTeardown, old, looked), recovery.RecordDelete},
 		"looked again in vain": {in(tearingDown, v1beta1.PhaseTeardown, old, unreadable), recovery.RecordDelete},
-		"nothing to drain":     {in(tearingDown, v1beta1.PhaseTeardown, old, draining), starts(recovery.JobRecheck)},
+		"nothing to drain":     {in(tearingDown, v1beta1.PhaseTeardown, old, draining), starts(teardown.JobRecheck)},
 		"drained":              {in(tearingDown, v1beta1.PhaseTeardown, old, ended(v1beta1.DrainComplete)), recovery.RecordDelete},
-		"deletion recorded":    {in(tearingDown, v1beta1.PhaseTeardown, old, requested), starts(recovery.JobRecheck)},
+		"deletion recorded":    {in(tearingDown, v1beta1.PhaseTeardown, old, requested), starts(teardown.JobRecheck)},
 		"drill":                {in(drilling, v1beta1.PhaseCleanup, old), recovery.RecordDelete},
-		"went, and stands":     {in(tearingDown, v1beta1.PhaseTeardown, going), starts(recovery.JobRecheck)},
-		"went, and recorded":   {in(tearingDown, v1beta1.PhaseTeardown, going, requested), starts(recovery.JobRecheck)},
+		"went, and stands":     {in(tearingDown, v1beta1.PhaseTeardown, going), starts(teardown.JobRecheck)},
+		"went, and recorded":   {in(tearingDown, v1beta1.PhaseTeardown, going, requested), starts(teardown.JobRecheck)},
 		"still goes":           {in(tearingDown, v1beta1.PhaseTeardown, going, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
 		"deleted by a user":    {in(tearingDown, v1beta1.PhaseTeardown, old, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
 		"preview of the record": {in(tearingDown, v1beta1.PhaseTeardown, func(o *recovery.Observation) {
 			at := metav1.NewTime(t0.Add(-teardown.PreviewHolds))
 			o.Run.Status.Loss = &v1beta1.LossSummary{At: &at}
-		}), starts(recovery.JobRecheck)},
+		}), starts(teardown.JobRecheck)},
 	} {
 		if d := Next(test.o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)

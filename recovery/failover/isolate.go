@@ -11,6 +11,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
+// JobIsolate takes a compromised cluster away from its plan, and keeps it paused.
+const JobIsolate recovery.Job = "Isolate"
+
 // Isolate takes a compromised cluster away from its GitOps owners and hubs, and then pauses and fences it. It sends
 // nothing to that cluster. A hub that fails does not stop the run, because users wait for the new cluster.
 func Isolate(o recovery.Observation) recovery.Decision {
@@ -31,7 +34,7 @@ func Isolate(o recovery.Observation) recovery.Decision {
 	}
 	// The plan gives the Cluster up last, so that the next run calls a hook that failed again.
 	waiting := "Cluster " + o.Run.Status.Compromised.Name + " to be paused and kept"
-	return recovery.JobIsolate.Await(o, waiting)
+	return JobIsolate.Await(o, waiting)
 }
 
 // RecordIsolated ends the phase.

@@ -15,6 +15,13 @@ import (
 	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
+const (
+	// JobApply applies the waves, and restores the data.
+	JobApply recovery.Job = "Apply"
+	// JobVerify compares the cluster with the manifests.
+	JobVerify recovery.Job = "Verify"
+)
+
 // Provision creates the Cluster and waits for its control plane.
 func Provision(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.Target.UID == "" {
@@ -139,10 +146,10 @@ func lookSoon(o recovery.Observation) time.Duration {
 
 // Waves applies the workloads.
 func Waves(o recovery.Observation) recovery.Decision {
-	if o.Jobs[recovery.JobApply].State == recovery.WorkNone {
-		return recovery.WithManifests(o, recovery.JobApply.Start)
+	if o.Jobs[JobApply].State == recovery.WorkNone {
+		return recovery.WithManifests(o, JobApply.Start)
 	}
-	return recovery.JobApply.Await(o, "the manifests to be applied")
+	return JobApply.Await(o, "the manifests to be applied")
 }
 
 // markTimeout is how long a verified run tries, at least once, to set the condition on the
@@ -161,13 +168,13 @@ func Verification(o recovery.Observation) recovery.Decision {
 		}
 		return recovery.Decision{Action: recovery.MarkApplied}
 	}
-	if o.Jobs[recovery.JobVerify].State == recovery.WorkNone {
+	if o.Jobs[JobVerify].State == recovery.WorkNone {
 		// Manifests can be applied before all nodes exist, but a cluster is not recovered until
 		// Cluster API calls it available.
 		if ok, why := o.Cluster.Available(); !ok {
 			return awaitCluster(o, why)
 		}
-		return recovery.WithManifests(o, recovery.JobVerify.Start)
+		return recovery.WithManifests(o, JobVerify.Start)
 	}
-	return recovery.JobVerify.Await(o, "the comparison of the cluster with Git")
+	return JobVerify.Await(o, "the comparison of the cluster with Git")
 }

@@ -14,6 +14,17 @@ import (
 	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
+const (
+	// JobRecheck repeats the last checks of the preflight after a wait.
+	JobRecheck recovery.Job = "Recheck"
+	// JobSurvey lists the external resources of a cluster before its deletion.
+	JobSurvey recovery.Job = "Survey"
+	// JobBackup takes the last backup, between the survey and the drain.
+	JobBackup recovery.Job = "Backup"
+	// JobDrain releases the external resources.
+	JobDrain recovery.Job = "Drain"
+)
+
 // DeleteCluster deletes one cluster and waits until nothing of it is left.
 func DeleteCluster(o recovery.Observation, inc *v1beta1.Incarnation) recovery.Decision {
 	if inc == nil {

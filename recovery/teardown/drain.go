@@ -52,12 +52,12 @@ func Draining(o recovery.Observation, inc *v1beta1.Incarnation) *recovery.Decisi
 	switch record := o.Run.Status.Deletion.Drain; {
 	case record == nil:
 		waiting := fmt.Sprintf("the list of external resources of Cluster %s", inc.Name)
-		d = recovery.JobSurvey.Await(o, waiting)
+		d = JobSurvey.Await(o, waiting)
 	case recovery.AwaitsBackup(o.Run):
-		d = recovery.JobBackup.Await(o, "the last backup of Cluster "+inc.Name)
+		d = JobBackup.Await(o, "the last backup of Cluster "+inc.Name)
 	case record.FinishedAt == nil:
 		waiting := fmt.Sprintf("Cluster %s to release its external resources", inc.Name)
-		d = recovery.JobDrain.Await(o, waiting)
+		d = JobDrain.Await(o, waiting)
 	default:
 		return nil
 	}

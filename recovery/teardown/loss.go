@@ -72,7 +72,7 @@ func PreviewFirst(o recovery.Observation) *recovery.Decision {
 		return nil
 	}
 	waiting := fmt.Sprintf("a new loss check of Cluster %s, because the last one is outdated", o.Run.Status.Previous.Name)
-	return new(recovery.JobRecheck.Await(o, waiting))
+	return new(JobRecheck.Await(o, waiting))
 }
 
 // pausedInFence reports whether a fence was paused while users could keep working in the old

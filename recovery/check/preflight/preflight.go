@@ -36,7 +36,7 @@ func (j *Jobs) Table() action.Table {
 	return action.Table{Jobs: map[recovery.Job]action.Job{
 		recovery.JobPreflight: {Run: j.preflight, Record: action.Plain(j.recordPreflight), Copies: action.CopiesCompared},
 		recovery.JobRender:    {Run: j.renderAgain, Record: action.Plain(j.recordRender), Copies: action.CopiesCompared},
-		recovery.JobRecheck:   {Run: j.recheck, Record: action.Plain(j.recordRecheck), Copies: action.CopiesCompared},
+		teardown.JobRecheck:   {Run: j.recheck, Record: action.Plain(j.recordRecheck), Copies: action.CopiesCompared},
 	}}
 }
 
@@ -179,7 +179,7 @@ func (j *Jobs) recheck(ctx context.Context, a action.Attempt) (any, error) {
 
 // recordRecheck stores what the repeated checks found.
 func (j *Jobs) recordRecheck(ctx context.Context, o recovery.Observation) error {
-	key := work.KeyOf(o.Run, recovery.JobRecheck)
+	key := work.KeyOf(o.Run, teardown.JobRecheck)
 	f, err := work.Result[*check.Result](j.Work, key)
 	if err != nil {
 		return err

@@ -70,7 +70,7 @@ type Job struct {
 	Copies int
 	// Run makes one attempt in the background. After an error that is not a Fault, another one follows.
 	Run func(context.Context, Attempt) (any, error)
-	// Record writes the result into the status of the run.
+	// Record writes the result into the status of the run. If it is nil, the status only says that the job is Done.
 	Record Func
 }
 

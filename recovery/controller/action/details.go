@@ -8,7 +8,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/rebuild"
 	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Detailed is the result of a job that can have details for the report.
@@ -20,9 +22,9 @@ type Detailed interface {
 // detailsOf has the job of each phase whose result goes into the report.
 var detailsOf = map[v1beta1.Phase]recovery.Job{
 	v1beta1.PhasePreflight: recovery.JobPreflight,
-	v1beta1.PhaseTeardown:  recovery.JobRecheck,
-	v1beta1.PhaseWaves:     recovery.JobApply,
-	v1beta1.PhaseVerify:    recovery.JobVerify,
+	v1beta1.PhaseTeardown:  teardown.JobRecheck,
+	v1beta1.PhaseWaves:     rebuild.JobApply,
+	v1beta1.PhaseVerify:    rebuild.JobVerify,
 }
 
 // StoreInterim stores the results of background work before the status changes, because they would

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/rebuild"
 	"github.com/refloat-dev/refloat/recovery/rebuild/smoketest"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -57,7 +58,7 @@ func progressOf(p engine.ApplyProgress) work.Progress {
 }
 
 func (r *Rebuilder) recordWaves(ctx context.Context, o recovery.Observation) error {
-	objects, err := action.ResultOf[applied](r.Env, o.Run, recovery.JobApply)
+	objects, err := action.ResultOf[applied](r.Env, o.Run, rebuild.JobApply)
 	if err != nil {
 		return err
 	}
@@ -122,7 +123,7 @@ func (r *Rebuilder) ownChecks(
 }
 
 func (r *Rebuilder) recordVerification(ctx context.Context, o recovery.Observation) error {
-	c, err := action.ResultOf[*comparison](r.Env, o.Run, recovery.JobVerify)
+	c, err := action.ResultOf[*comparison](r.Env, o.Run, rebuild.JobVerify)
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ package rebuilder
 import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/action"
+	"github.com/refloat-dev/refloat/recovery/rebuild"
 )
 
 // Rebuilder creates the clusters of runs, and fills and verifies them.
@@ -23,8 +24,8 @@ func (r *Rebuilder) Table() action.Table {
 			recovery.MarkApplied:           action.Plain(r.markApplied),
 		},
 		Jobs: map[recovery.Job]action.Job{
-			recovery.JobApply:  {Run: r.apply, Record: action.Plain(r.recordWaves), Copies: action.CopiesHeld},
-			recovery.JobVerify: {Run: r.verify, Record: action.Plain(r.recordVerification), Copies: action.CopiesCompared},
+			rebuild.JobApply:  {Run: r.apply, Record: action.Plain(r.recordWaves), Copies: action.CopiesHeld},
+			rebuild.JobVerify: {Run: r.verify, Record: action.Plain(r.recordVerification), Copies: action.CopiesCompared},
 		},
 	}
 }

@@ -131,7 +131,7 @@ func (d *Destroyer) BackupNeededAt(ctx context.Context, run *v1beta1.RecoveryRun
 }
 
 func (d *Destroyer) recordBackup(ctx context.Context, o recovery.Observation) error {
-	record, err := action.ResultOf[*data.Record](d.Env, o.Run, recovery.JobBackup)
+	record, err := action.ResultOf[*data.Record](d.Env, o.Run, teardown.JobBackup)
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Destroyer deletes the clusters of runs.
@@ -30,9 +31,9 @@ func (d *Destroyer) Table() action.Table {
 			recovery.ResumeOwners:  action.Plain(d.resumeOwners),
 		},
 		Jobs: map[recovery.Job]action.Job{
-			recovery.JobSurvey: {Run: d.survey, Record: action.Plain(d.recordSurvey)},
-			recovery.JobBackup: {Run: d.lastBackup, Record: action.Plain(d.recordBackup)},
-			recovery.JobDrain:  {Run: d.drain, Record: action.Plain(d.recordDrain)},
+			teardown.JobSurvey: {Run: d.survey, Record: action.Plain(d.recordSurvey)},
+			teardown.JobBackup: {Run: d.lastBackup, Record: action.Plain(d.recordBackup)},
+			teardown.JobDrain:  {Run: d.drain, Record: action.Plain(d.recordDrain)},
 		},
 	}
 }

@@ -18,7 +18,7 @@ import (
 )
 
 func (d *Destroyer) recordSurvey(ctx context.Context, o recovery.Observation) error {
-	found, err := action.ResultOf[teardown.Surveyed](d.Env, o.Run, recovery.JobSurvey)
+	found, err := action.ResultOf[teardown.Surveyed](d.Env, o.Run, teardown.JobSurvey)
 	if err != nil {
 		return err
 	}
@@ -26,7 +26,7 @@ func (d *Destroyer) recordSurvey(ctx context.Context, o recovery.Observation) er
 }
 
 func (d *Destroyer) recordDrain(ctx context.Context, o recovery.Observation) error {
-	out, err := action.ResultOf[drain.Outcome](d.Env, o.Run, recovery.JobDrain)
+	out, err := action.ResultOf[drain.Outcome](d.Env, o.Run, teardown.JobDrain)
 	if err != nil {
 		return err
 	}
