@@ -124,7 +124,8 @@ const LookAgain = time.Second
 // Failed returns the decision to fail the run.
 func Failed(o Observation, fault *Fault) Decision {
 	phase := cmp.Or(PhaseOf(o.Run), v1beta1.PhasePreflight)
-	return Decision{Action: Fail, Failure: &v1beta1.Failure{Phase: phase, Reason: fault.Reason, Cause: fault.Cause, Message: fault.Message}}
+	failure := &v1beta1.Failure{Phase: phase, Reason: fault.Reason, Cause: fault.Cause, Message: fault.Message, Remedy: fault.Remedy}
+	return Decision{Action: Fail, Failure: failure}
 }
 
 // Failedf is like Failed, with the arguments of Faultf.

@@ -30,6 +30,8 @@ type Fault struct {
 	Cause string
 	// Message is one sentence: what, where, what next.
 	Message string
+	// Remedy lists what to do before the next run, for refloat why. It is empty if the message says that itself.
+	Remedy []string
 }
 
 func (f *Fault) Error() string { return f.Message }
@@ -37,4 +39,10 @@ func (f *Fault) Error() string { return f.Message }
 // Faultf returns a Fault.
 func Faultf(reason, format string, args ...any) *Fault {
 	return &Fault{Reason: reason, Message: fmt.Sprintf(format, args...)}
+}
+
+// WithRemedy returns a copy of the Fault with a remedy. A command in it has to name its namespace.
+func (f Fault) WithRemedy(steps ...string) *Fault {
+	f.Remedy = steps
+	return &f
 }

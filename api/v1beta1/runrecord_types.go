@@ -120,6 +120,11 @@ type Failure struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=8192
 	Message string `json:"message"`
+	// Remedy lists what to do before the next run. It is empty if the message says that itself.
+	//
+	// +optional
+	// +listType=atomic
+	Remedy []string `json:"remedy,omitempty"`
 }
 
 // Progress counts the objects of a run.

@@ -139,8 +139,7 @@ func standby(ctx context.Context, s *Subject) (*v1beta1.Incarnation, error) {
 func usable(ctx context.Context, s *Subject, clusters *capi.Clusters, obs capi.Observation) (*v1beta1.Incarnation, error) {
 	run := s.run
 	unusable := func(err error) error {
-		return recovery.Faultf(v1beta1.ReasonStandbyNotReady,
-			"standby Cluster %s cannot take over: %v; nothing was fenced. %s", obs.Incarnation, err, remedy(run))
+		return cannotTakeOver(run, v1beta1.ReasonStandbyNotReady, obs.Incarnation.String(), err.Error())
 	}
 	if ok, why := obs.Reachable(); !ok {
 		return nil, unusable(fmt.Errorf("waiting for %s", why))
@@ -175,6 +174,12 @@ func usable(ctx context.Context, s *Subject, clusters *capi.Clusters, obs capi.O
 	}, nil
 }
 
+// cannotTakeOver refuses a standby.
+func cannotTakeOver(run *v1beta1.RecoveryRun, reason, cluster, why string) error {
+	fault := recovery.Faultf(reason, "standby Cluster %s cannot take over: %s; nothing was fenced. %s", cluster, why, remedy(run))
+	return fault.WithRemedy(fmt.Sprintf("see what differs: refloat verify %s -n %s", recovery.IncomingSide(run).Plan, run.Namespace))
+}
+
 // remedy returns what to do about a cluster that cannot take over.
 func remedy(run *v1beta1.RecoveryRun) string {
 	if f := run.Status.Failover; f.FromIdle { // it may be active, because it is uncertain whether it was fenced
@@ -204,8 +209,7 @@ func verifyStandby(ctx context.Context, s *Subject) error {
 		return err
 	}
 	if n := len(m.Rendered.State); v.Rendered != n || !v.Matches() {
-		return recovery.Faultf(v1beta1.ReasonStandbyDiffers, "standby Cluster %s cannot take over: %s; nothing was fenced. %s",
-			s.Target.Name, report.Mismatch(v.Verification, n), remedy(run))
+		return cannotTakeOver(run, v1beta1.ReasonStandbyDiffers, s.Target.Name, report.Mismatch(v.Verification, n))
 	}
 	run.Status.Pinned.Suspension, s.Manifests = suspension, m
 	return nil

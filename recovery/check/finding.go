@@ -25,7 +25,7 @@ type Finding struct {
 	// Remedy says what to do. It is empty if the message says that itself.
 	Remedy string
 
-	// err is the error that the finding was made from, if any.
+	// err is the error that the finding was made from, if any. A Fault has its own remedy.
 	err error
 }
 
@@ -104,7 +104,11 @@ func errorOf(findings []Finding) error {
 		}
 		err := f.err
 		if err == nil {
-			err = recovery.Faultf(v1beta1.ReasonUnrecoverable, "%s", f)
+			fault := recovery.Faultf(v1beta1.ReasonUnrecoverable, "%s", f)
+			if f.Remedy != "" {
+				fault = fault.WithRemedy(f.Remedy)
+			}
+			err = fault
 		}
 		if first == nil {
 			first = err
@@ -118,7 +122,9 @@ func errorOf(findings []Finding) error {
 // withRemark adds a sentence to an error. A Fault stays one.
 func withRemark(err error, remark string) error {
 	if fault := recovery.AsFault(err); fault != nil {
-		return &recovery.Fault{Reason: fault.Reason, Cause: fault.Cause, Message: strings.TrimSuffix(fault.Message, ".") + ". " + remark}
+		longer := *fault
+		longer.Message = strings.TrimSuffix(fault.Message, ".") + ". " + remark
+		return &longer
 	}
 	return fmt.Errorf("%w. %s", err, remark)
 }

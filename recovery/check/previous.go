@@ -42,7 +42,8 @@ func (c *Checker) PreviousCluster(
 	switch {
 	case deletes && plan.Teardown.Policy == v1beta1.TeardownForbidden:
 		return nil, recovery.Faultf(v1beta1.ReasonTeardownForbidden,
-			"the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation)
+			"the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation).
+			WithRemedy("to allow the deletion, set spec.teardown.policy of the plan to Allowed or NeedsApproval")
 	case deletes:
 		if err := c.mayDelete(ctx, run, plan, obs); err != nil {
 			return nil, err

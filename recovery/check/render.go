@@ -46,6 +46,11 @@ func commitRenders(ctx context.Context, s *Subject) []Finding {
 		waited := s.Clock.Since(run.Status.StartedAt.Time) - recovery.Paused(run, v1beta1.PhasePreflight)
 		s.badCommit = waited >= fetchTimeout
 	}
+	if fault := recovery.AsFault(err); fault != nil && fault.Reason == v1beta1.ReasonDrillRefused {
+		err = fault.WithRemedy(
+			fmt.Sprintf("see what a drill changes: refloat plan %s --drill -n %s", run.Spec.PlanRef.Name, run.Namespace),
+			"set in spec.drill of the plan how to treat the objects in the message")
+	}
 	return failure(err)
 }
 

@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -8,6 +9,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
@@ -51,6 +54,25 @@ func TestAdvice(t *testing.T) {
 			w.clock.Step(2 * time.Hour)
 			advises(t, w.finish("run"), w.clock.Now(), test.do)
 		})
+	}
+}
+
+// TestRemedies checks that the remedy of a finding reaches 'refloat why', together with the next command.
+func TestRemedies(t *testing.T) {
+	for want, spoil := range map[string]func(*world){
+		"refloat lint": func(w *world) {
+			w.engine.renderErr = engine.InputFault("StateInvalid", errors.New("a.yaml:3: no kind"))
+		},
+		"create the Secret":        func(w *world) { w.must(w.store.Store.Delete(t.Context(), w.secret("age"))) },
+		"refloat plan plan --drill": func(w *world) { w.engine.renderErr = recovery.Faultf("DrillRefused", "a Secret") },
+	} {
+		w := newWorld(t)
+		w.plan(nil)
+		spoil(w)
+		w.requestRun("run", v1beta1.OperationDrill)
+		run := w.finish("run")
+		advises(t, run, w.clock.Now(), want)
+		advises(t, run, w.clock.Now(), "refloat drill plan")
 	}
 }
 

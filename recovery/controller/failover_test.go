@@ -211,6 +211,7 @@ func TestFailoverToStandby(t *testing.T) {
 	w.engine.live = map[string]map[string]bool{}
 	w.requestRun("differs", v1beta1.OperationFailover)
 	w.failsWith("differs", "StandbyDiffers", "nothing was fenced", "refloat teardown other")
+	advises(t, w.run("differs"), w.clock.Now(), "refloat verify other")
 	w.engine.live = live
 	if w.uid("dev") != old.UID || len(w.deletes) > 0 || w.active() != nil || len(w.posts) > 0 {
 		t.Fatalf("something was touched: deleted %v, %+v serves", w.deletes, w.active())

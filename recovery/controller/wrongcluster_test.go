@@ -166,6 +166,7 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		w.store.Workload(w.known().UID).Stop()
 		w.ungraceful("run")
 		w.failsWith("run", "TeardownForbidden")
+		advises(t, w.run("run"), w.clock.Now(), "spec.teardown.policy")
 	})
 	t.Run("that needs approval", func(t *testing.T) {
 		w := newWorld(t)

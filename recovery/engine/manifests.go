@@ -309,7 +309,14 @@ func InputFault(reason string, err error) error {
 	if errors.Is(err, manifests.ErrTemporary) || errors.As(err, &missing) || helm.Temporary(err) || interrupted {
 		return err
 	}
-	return &inputError{Fault: recovery.Faultf(reason, "%v", err), cause: err}
+	return &inputError{Fault: recovery.Faultf(reason, "%v", err).WithRemedy(inputRemedies[reason]...), cause: err}
+}
+
+// inputRemedies says where to fix each input of a rendering.
+var inputRemedies = map[string][]string{
+	v1beta1.ReasonRepositoryUnusable:      {"fix access to the repository: spec.source.url, ref and secretRef of the plan"},
+	v1beta1.ReasonStateInvalid:            {"fix the repository, and check it offline: refloat lint --git . --path DIR"},
+	v1beta1.ReasonClusterManifestsInvalid: {"fix the Cluster API manifests in spec.cluster.path of the plan"},
 }
 
 // inputError is a fault that keeps its cause, so that callers can classify it.

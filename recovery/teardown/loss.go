@@ -136,6 +136,7 @@ func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*reco
 	policy, plan := recovery.OutgoingPlan(run).Teardown.Loss, recovery.OutgoingSide(run).Plan
 	// The data of a dead cluster is already lost, and often it is unknown what it was.
 	warn := policy.Policy == v1beta1.LossWarn || !recovery.IntentOf(run).Graceful()
+	list := fmt.Sprintf("refloat loss %s -n %s", plan, run.Namespace)
 	if found.irrelevant(run) {
 		return nil, fmt.Sprintf("Cluster %s is already being deleted; data loss unknown: %s", cluster, found.Unreadable)
 	}
@@ -148,9 +149,14 @@ func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*reco
 		if warn || allowed || halfBuilt {
 			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}
-		return recovery.Faultf(v1beta1.ReasonLossUnknown,
+		fault := recovery.Faultf(v1beta1.ReasonLossUnknown,
 			"data loss unknown for Cluster %s, so it was not deleted: %s; %s",
-			cluster, found.Unreadable, remedy(run.Spec.Operation, found.Silent)), ""
+			cluster, found.Unreadable, remedy(run.Spec.Operation, found.Silent))
+		ifDead := fmt.Sprintf("rebuild it: refloat rebuild %s --ungraceful -n %s", plan, run.Namespace)
+		if recovery.FailsOver(run) {
+			ifDead = "start this run again with --ungraceful"
+		}
+		return fault.WithRemedy("if the cluster works, fix access to it and check again: "+list, "if the cluster is dead, "+ifDead), ""
 	}
 	if found.Preview.Clean() {
 		return nil, ""
@@ -159,8 +165,12 @@ func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*reco
 	if warn {
 		return nil, what
 	}
-	return recovery.Faultf(v1beta1.ReasonWouldLose, "%s; it was not deleted. 'refloat loss %s' lists everything. Commit what you need%s",
-		what, plan, keepOutside(found.Preview)), ""
+	fault := recovery.Faultf(v1beta1.ReasonWouldLose, "%s; it was not deleted. 'refloat loss %s' lists everything. Commit what you need%s",
+		what, plan, keepOutside(found.Preview))
+	return fault.WithRemedy(
+		"see what would be lost, and who wrote it: "+list,
+		"commit the objects that you need to the repository (see docs/guides/loss.md)",
+		"or accept the loss: spec.teardown.loss.waivers of plan "+plan), ""
 }
 
 // keepOutside says what to do about data outside of the cluster, which no repository can hold.

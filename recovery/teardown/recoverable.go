@@ -27,8 +27,13 @@ func JudgeBlockers(run *v1beta1.RecoveryRun, d AtStake, blockers []v1beta1.Findi
 	if !d.Protected(run) || run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
 		return nil, "a rebuild may fail: " + first
 	}
-	return recovery.Faultf(v1beta1.ReasonUnrecoverable, "Cluster %s was not deleted, because it cannot be rebuilt (see refloat check %s): %s",
-		d.Incarnation.Name, recovery.IncomingSide(run).Plan, first), ""
+	plan := recovery.IncomingSide(run).Plan
+	fault := recovery.Faultf(v1beta1.ReasonUnrecoverable,
+		"Cluster %s was not deleted, because it cannot be rebuilt (see refloat check %s): %s",
+		d.Incarnation.Name, plan, first)
+	return fault.WithRemedy(
+		fmt.Sprintf("see all blockers: refloat check %s --now -n %s", plan, run.Namespace),
+		"fix them, or delete the cluster anyway with --override unrecoverable --reason …"), ""
 }
 
 // Protected reports whether blockers prevent the deletion. They do not if the cluster is gone,

@@ -864,52 +864,11 @@ spec:
                         token issuer of the new cluster. It is for systems that must trust the cluster, such as Vault.
                         The run fails if that call does not succeed within timeout.
                       type: boolean
-                    argoCD:
-                      description: ArgoCD is the cluster Secret of a central Argo
-                        CD.
-                      properties:
-                        clusterRole:
-                          description: ClusterRole is the role of the hub in the new
-                            cluster. The default is cluster-admin.
-                          maxLength: 253
-                          type: string
-                        namespace:
-                          description: Namespace of the Secret.
-                          maxLength: 63
-                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
-                          type: string
-                        secretName:
-                          description: SecretName is the name of the Secret.
-                          maxLength: 253
-                          pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
-                          type: string
-                      required:
-                      - namespace
-                      - secretName
-                      type: object
-                    flux:
-                      description: Flux is the Secret that spec.kubeConfig.secretRef
-                        of Kustomizations and HelmReleases names.
-                      properties:
-                        clusterRole:
-                          description: ClusterRole is the role of the hub in the new
-                            cluster. The default is cluster-admin.
-                          maxLength: 253
-                          type: string
-                        namespace:
-                          description: Namespace of the Secret.
-                          maxLength: 63
-                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
-                          type: string
-                        secretName:
-                          description: SecretName is the name of the Secret.
-                          maxLength: 253
-                          pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
-                          type: string
-                      required:
-                      - namespace
-                      - secretName
-                      type: object
+                    clusterRole:
+                      description: ClusterRole is the role of the hub in the new cluster.
+                        The default is cluster-admin.
+                      maxLength: 253
+                      type: string
                     hook:
                       description: Hook is an endpoint that registers and detaches
                         the cluster. It gets no credentials.
@@ -950,6 +909,14 @@ spec:
                       - message: a hook with a secretRef requires an https URL, which
                           protects the token
                         rule: '!has(self.secretRef) || self.url.startsWith(''https://'')'
+                    import:
+                      description: |-
+                        Import is for a hub with an agent. It is Auto (the default: the hub installs its agent with a kubeconfig from
+                        Refloat) or None (Git or another tool installs the agent).
+                      enum:
+                      - Auto
+                      - None
+                      type: string
                     kubeConfig:
                       description: KubeConfig is the access to the hub. Refloat never
                         uses its own rights there.
@@ -971,38 +938,33 @@ spec:
                       required:
                       - secretRef
                       type: object
+                    labels:
+                      additionalProperties:
+                        type: string
+                      description: |-
+                        Labels to set on that object. Its other labels stay. For OCM, the label
+                        cluster.open-cluster-management.io/clusterset selects the ManagedClusterSet.
+                      maxProperties: 64
+                      type: object
                     name:
                       description: Name of the hub, for status and reports.
                       maxLength: 40
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
-                    ocm:
-                      description: OCM is the ManagedCluster in Open Cluster Management
-                        or Red Hat ACM.
-                      properties:
-                        import:
-                          description: |-
-                            Import is Auto (the default: ACM installs its agent with a kubeconfig from Refloat) or None
-                            (Git or another tool installs the agent).
-                          enum:
-                          - Auto
-                          - None
-                          type: string
-                        labels:
-                          additionalProperties:
-                            type: string
-                          description: |-
-                            Labels to set on the ManagedCluster. Its other labels stay. The label
-                            cluster.open-cluster-management.io/clusterset selects its ManagedClusterSet.
-                          maxProperties: 64
-                          type: object
-                        name:
-                          description: Name of the ManagedCluster. The default is
-                            the name of the cluster.
-                          maxLength: 63
-                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
-                          type: string
-                      type: object
+                    namespace:
+                      description: Namespace of that object, if its kind has one.
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                    objectName:
+                      description: |-
+                        ObjectName names the object that stands for the cluster on the hub. For ArgoCD it is the cluster Secret, and for
+                        Flux the Secret that spec.kubeConfig.secretRef of Kustomizations and HelmReleases names. Both must exist. For OCM it
+                        is the ManagedCluster, by default with the name of the cluster. An object that exists must have the annotation
+                        refloat.dev/registered-by: NAMESPACE/PLAN.
+                      maxLength: 253
+                      pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                      type: string
                     timeout:
                       description: |-
                         Timeout is how long a run tries to register the cluster. Then it continues with a warning.
@@ -1012,16 +974,32 @@ spec:
                       - message: must be longer than 0s and at most 1h
                         rule: duration(self) > duration('0s') && duration(self) <=
                           duration('1h')
+                    type:
+                      description: Type is the kind of the hub. OCM is for Open Cluster
+                        Management and Red Hat ACM.
+                      enum:
+                      - ArgoCD
+                      - Flux
+                      - OCM
+                      - Hook
+                      type: string
                   required:
                   - name
+                  - type
                   type: object
                   x-kubernetes-validations:
-                  - message: set exactly one of argoCD, flux, ocm and hook
-                    rule: '[has(self.argoCD), has(self.flux), has(self.ocm), has(self.hook)].exists_one(x,
-                      x)'
-                  - message: argoCD, flux and ocm require kubeConfig, also if the
-                      hub is the management cluster; a hook does not use it
-                    rule: has(self.kubeConfig) != has(self.hook)
+                  - message: the type Hook requires hook, and no other type uses it
+                    rule: has(self.hook) == (self.type == 'Hook')
+                  - message: kubeConfig is required, also if the hub is the management
+                      cluster; the type Hook does not use it
+                    rule: has(self.kubeConfig) != (self.type == 'Hook')
+                  - message: the types ArgoCD and Flux require namespace and objectName
+                    rule: '!(self.type in [''ArgoCD'', ''Flux'']) || has(self.__namespace__)
+                      && has(self.objectName)'
+                  - message: the types ArgoCD, Flux and Hook use neither labels nor
+                      import
+                    rule: '!(self.type in [''ArgoCD'', ''Flux'', ''Hook'']) || !has(self.labels)
+                      && !has(self.__import__)'
                   - message: announce requires a hook
                     rule: '!has(self.announce) || !self.announce || has(self.hook)'
                 maxItems: 8

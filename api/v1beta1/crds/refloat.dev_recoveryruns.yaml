@@ -915,6 +915,13 @@ spec:
                     maxLength: 64
                     minLength: 1
                     type: string
+                  remedy:
+                    description: Remedy lists what to do before the next run. It is
+                      empty if the message says that itself.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                 required:
                 - message
                 - phase

@@ -26,7 +26,8 @@ func (a *Access) Secret(ctx context.Context, run *v1beta1.RecoveryRun, name, fie
 	key := client.ObjectKey{Namespace: run.Namespace, Name: name}
 	found, err := Optional(ctx, a.Reader, "Secret", key, &corev1.Secret{})
 	if err == nil && found == nil {
-		return nil, unlessDestroyed(run, recovery.Faultf(v1beta1.ReasonSecretUnusable, "Secret %s (%s) does not exist", key, field))
+		fault := recovery.Faultf(v1beta1.ReasonSecretUnusable, "Secret %s (%s) does not exist", key, field)
+		return nil, unlessDestroyed(run, fault.WithRemedy("create the Secret in namespace "+key.Namespace))
 	}
 	return found, err
 }

@@ -60,8 +60,6 @@ func (by adviser) ofTakeover(run *v1beta1.RecoveryRun) []string {
 		}
 	case v1beta1.ReasonLivesAgain:
 		return []string{"to keep the old cluster active: " + by.undo(run), "to fail over anyway: " + by.takeover(run)}
-	case v1beta1.ReasonStandbyDiffers, v1beta1.ReasonStandbyNotReady:
-		return []string{"see what differs: " + by.refloat("verify", "PLAN"), "or delete the standby: " + by.refloat("teardown", "PLAN"), request}
 	case v1beta1.ReasonHookFailed:
 		return []string{
 			"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name,

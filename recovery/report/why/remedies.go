@@ -40,49 +40,35 @@ func retryMayHelp(f *v1beta1.Failure) bool {
 	return false
 }
 
+// remedies returns what to do about a failure. What a check finds comes with its remedy, so a new check needs nothing here.
 func (by adviser) remedies(run *v1beta1.RecoveryRun) []string {
 	f := run.Status.Failure
 	if do := by.requestAgain(run); do != nil {
 		return do
 	}
 	fix := func(what ...string) []string { return append(what, by.again(run)) }
+	if len(f.Remedy) > 0 {
+		return fix(slices.Clone(f.Remedy)...)
+	}
 	switch f.Reason {
 	case v1beta1.ReasonPlanNotFound:
 		return fix("create the plan: kubectl apply -f PLAN.yaml")
-	case v1beta1.ReasonRepositoryUnusable:
-		return fix("fix access to the repository: spec.source.url, ref and secretRef of the plan")
-	case v1beta1.ReasonStateInvalid:
-		return fix("fix the repository (see the message), and check it offline: refloat lint --git . --path DIR")
-	case v1beta1.ReasonClusterManifestsInvalid:
-		return fix("fix the Cluster API manifests in spec.cluster.path of the plan (see the message)")
-	case v1beta1.ReasonSecretUnusable, v1beta1.ReasonBootstrapSecretInvalid:
-		return fix("create or fix the Secret in namespace " + run.Namespace)
-	case v1beta1.ReasonGitOpsOwner, v1beta1.ReasonObjectInUse:
-		return fix("suspend the GitOps object or release the shared object that the message names; see docs/guides/providers.md")
-	case v1beta1.ReasonTeardownForbidden:
-		return []string{"to allow the deletion, set spec.teardown.policy of the plan to Allowed or NeedsApproval", by.again(run)}
 	case v1beta1.ReasonHeld:
-		return []string{
-			"wait until the hold in the message ends, or ask its creator",
-			by.again(run) + " (to ignore holds, add --override holds --reason …)",
-		}
-	case v1beta1.ReasonWouldLose, v1beta1.ReasonLossUnknown, v1beta1.ReasonLeftoverCollides, v1beta1.ReasonClassInUse,
-		v1beta1.ReasonBudgetExceeded, v1beta1.ReasonBudgetInvalid:
-		return fix(by.beforeDeletion(run)...)
-	case v1beta1.ReasonUnrecoverable:
-		plan := recovery.IncomingSide(run).Plan
-		return []string{
-			"see all blockers: " + by.refloat("check", plan, "--now"),
-			"fix them, " + by.again(run) + " (to delete the cluster anyway, add --override unrecoverable --reason …)",
-		}
-	case v1beta1.ReasonForeignCluster, v1beta1.ReasonClusterPaused, v1beta1.ReasonIdentityChanged,
-		v1beta1.ReasonClusterDeleted, v1beta1.ReasonOlderCluster, v1beta1.ReasonWrongKubeconfig,
-		v1beta1.ReasonNotOwned, v1beta1.ReasonCANotRotated, v1beta1.ReasonQuotaExceeded:
+		return fix("wait until the hold in the message ends, or add --override holds --reason …")
+	case v1beta1.ReasonBudgetInvalid:
+		return fix("fix or delete the budget in the message: kubectl get teardownbudgets -n " + run.Namespace)
+	case v1beta1.ReasonBudgetExceeded, v1beta1.ReasonClassInUse, v1beta1.ReasonClusterPaused: // a run can also wait for these
+		return fix(by.aboutWait(run, f.Reason)...)
+	case v1beta1.ReasonIdentityChanged, v1beta1.ReasonClusterDeleted, v1beta1.ReasonOlderCluster, v1beta1.ReasonWrongKubeconfig:
 		return fix(by.aboutCluster(run)...)
 	case v1beta1.ReasonManagementCluster:
 		return []string{"fix the kubeconfig Secret or the endpoint: it leads to the management cluster"}
+	case v1beta1.ReasonCheckFailed:
+		return fix("fix the application, or its check in spec.verify.checks of the plan (see docs/guides/drills.md)")
+	case v1beta1.ReasonNotBackedUp, v1beta1.ReasonNotRestored:
+		return fix("no backup was changed; fix what the message names (see docs/guides/data.md)")
 	case v1beta1.ReasonLockLost:
-		return fix("do not change the Leases refloat-…: they keep two runs from changing the same cluster")
+		return fix("do not change the ClusterRecord: it keeps two runs from changing the same cluster")
 	case v1beta1.ReasonInternalError:
 		return []string{"this is a bug in Refloat. Report it with the message above and the output of: " + by.refloat("report", run.Name)}
 	}
@@ -93,15 +79,9 @@ func (by adviser) remedies(run *v1beta1.RecoveryRun) []string {
 func (by adviser) aboutCluster(run *v1beta1.RecoveryRun) []string {
 	f := run.Status.Failure
 	switch {
-	case f.Reason == v1beta1.ReasonForeignCluster:
-		return []string{"if this plan may delete the Cluster, do what the message says"}
-	case f.Reason == v1beta1.ReasonNotOwned, f.Reason == v1beta1.ReasonCANotRotated, f.Reason == v1beta1.ReasonQuotaExceeded:
-		return []string{"do what the message says, and check the plan: " + by.refloat("check", run.Spec.PlanRef.Name, "--now")}
 	// A failover has two clusters. Advice that names one of them could destroy the healthy one.
 	case f.Reason == v1beta1.ReasonWrongKubeconfig, f.Cause == v1beta1.ReasonWrongKubeconfig && recovery.FailsOver(run):
 		return []string{"correct the kubeconfig Secret in the message, or delete it; Cluster API recreates it"}
-	case f.Reason == v1beta1.ReasonClusterPaused:
-		return []string{unpause}
 	case f.Cause == v1beta1.ReasonWrongKubeconfig && run.Status.Pinned != nil:
 		outgoing := recovery.OutgoingSide(run)
 		return []string{
@@ -160,57 +140,22 @@ func (by adviser) withdrawn(run *v1beta1.RecoveryRun) []string {
 	}
 }
 
-// beforeDeletion returns what to do when the run failed because the cluster must not be deleted.
-func (by adviser) beforeDeletion(run *v1beta1.RecoveryRun) []string {
-	plan := run.Spec.PlanRef.Name
-	switch reason := run.Status.Failure.Reason; reason {
-	case v1beta1.ReasonLeftoverCollides:
-		return []string{"release the resource in the message manually, and add its ID as leftover to spec.teardown.loss.waivers of plan " +
-			recovery.IncomingSide(run).Plan}
-	case v1beta1.ReasonClassInUse:
-		return []string{"move the ClusterClass, its templates and their Secrets out of spec.cluster.path of the plan, and apply them separately",
-			"keep the ClusterClass when the Cluster is deleted: " + releaseClass(run)}
-	case v1beta1.ReasonBudgetExceeded:
-		return []string{
-			"see which runs have the slots: " + by.refloat("get", "budgets"),
-			"wait for a slot, or change the budget: spec.maxPerHour, maxDown and waitFor",
-		}
-	case v1beta1.ReasonBudgetInvalid:
-		return []string{"fix or delete the budget in the message: kubectl get teardownbudgets -n " + run.Namespace}
-	default:
-		if run.Status.Pinned != nil {
-			plan = recovery.OutgoingSide(run).Plan // a failback deletes the cluster of another plan
-		}
-		if reason == v1beta1.ReasonLossUnknown {
-			ifAlive := "if the cluster works, fix access to it and check again: " + by.refloat("loss", plan)
-			if recovery.FailsOver(run) {
-				return []string{ifAlive, "if the cluster is dead, start this run again with --ungraceful"}
-			}
-			return []string{ifAlive, "if the cluster is dead, rebuild it: " + by.refloat("rebuild", plan, "--ungraceful")}
-		}
-		return []string{
-			"see what would be lost, and who wrote it: " + by.refloat("loss", plan),
-			"commit the objects that you need to the repository (see docs/guides/loss.md)",
-			"or accept the loss: spec.teardown.loss.waivers of plan " + plan,
-		}
-	}
+// ofPhase are the reasons that say less than the phase.
+var ofPhase = []string{
+	v1beta1.ReasonTimedOut, v1beta1.ReasonApprovalRequired, v1beta1.ReasonCleanupFailed, v1beta1.ReasonNotApplied, v1beta1.ReasonNotMatching,
 }
 
-// guided has the advice for reasons whose message names the fault, and whose guide explains it.
-var guided = map[string]string{
-	v1beta1.ReasonCheckFailed:    "fix the application, or its check in spec.verify.checks of the plan (see docs/guides/drills.md)",
-	v1beta1.ReasonNotBackedUp:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
-	v1beta1.ReasonNotRestored:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
-	v1beta1.ReasonSecretsNotKept: "do what the message says (see docs/guides/second-cluster.md)",
-}
-
-// byPhase returns advice for reasons that are less specific than the phase.
+// byPhase returns advice for the remaining failures.
 func (by adviser) byPhase(run *v1beta1.RecoveryRun, f *v1beta1.Failure) []string {
 	if do := by.ofTakeover(run); do != nil {
 		return do
 	}
-	if advice := guided[f.Reason]; advice != "" {
-		return []string{advice, by.again(run)}
+	inMessage := []string{
+		"fix the problem in the message, and check the plan: " + by.refloat("check", recovery.IncomingSide(run).Plan, "--now"),
+		by.again(run),
+	}
+	if !slices.Contains(ofPhase, f.Reason) {
+		return inMessage
 	}
 	target := ""
 	if run.Status.Target != nil {
@@ -241,13 +186,8 @@ func (by adviser) byPhase(run *v1beta1.RecoveryRun, f *v1beta1.Failure) []string
 			"fix the repository, or exempt the fields that another controller writes",
 			by.again(run),
 		}
-	case v1beta1.PhasePreflight:
-		if f.Reason == v1beta1.ReasonDrillRefused {
-			return []string{"see what a drill changes: " + by.refloat("plan", run.Spec.PlanRef.Name, "--drill"),
-				"set in spec.drill of the plan how to treat the objects in the message", by.again(run)}
-		}
 	}
-	return []string{"fix the problem in the message", by.again(run)}
+	return inMessage
 }
 
 func (by adviser) advice(run *v1beta1.RecoveryRun, reason string) []string {

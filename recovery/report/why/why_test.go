@@ -9,8 +9,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report/why"
+	deletion "github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 var t0 = time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
@@ -81,6 +84,16 @@ func fails(run *v1beta1.RecoveryRun, reason, message string) *v1beta1.RecoveryRu
 	return run
 }
 
+var lost = &loss.Preview{Total: 1, Lost: []loss.Item{{Class: loss.Lost, What: loss.Object, ID: manifests.ID{Kind: "ConfigMap", Namespace: "shop", Name: "mine"}}}}
+
+// loses fails a run as the check for losses does. Without a preview, they are unknown.
+func loses(run *v1beta1.RecoveryRun, preview *loss.Preview) *v1beta1.RecoveryRun {
+	run.Spec.Expect.State = v1beta1.ExpectAlive
+	fault, _ := deletion.JudgeLoss(run, "dev", deletion.LossFound{Preview: preview})
+	fails(run, fault.Reason, fault.Message).Status.Failure.Remedy = fault.Remedy
+	return run
+}
+
 // takesOver returns a failover from plan dev to plan other, in the given phase.
 func takesOver(phase v1beta1.Phase, change func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
 	run := in(v1beta1.OperationFailover, phase)
@@ -138,7 +151,7 @@ func TestExplain(t *testing.T) {
 		"a broken budget": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "BudgetInvalid", "TeardownBudget fleet/nightly is invalid"), why.Refused,
 			"nightly", "was not touched", "fix or delete the budget"},
 		"an address is left": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "LeftoverCollides", "LoadBalancer 192.0.2.1"), why.Refused,
-			"192.0.2.1", "was not touched", "spec.teardown.loss.waivers of plan dev"},
+			"192.0.2.1", "was not touched", "refloat check dev --now"},
 		"a drill that got another cluster": {fails(in(drill, v1beta1.PhaseBootstrap), "OlderCluster", "the kubeconfig of Cluster dev leads to a cluster that is older"), why.Failed,
 			"older", "", "before you delete Cluster dev"},
 		"the cluster exists": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "ClusterExists", "Cluster fleet/dev already exists, and the run must keep it (spec.keepExisting)"), why.Refused,
@@ -178,15 +191,9 @@ func TestExplain(t *testing.T) {
 			"disk full", "continues", "retries automatically"},
 		"nothing to wait for": {in(rebuild, v1beta1.PhaseWaves), why.Running, "Waves is running", "the phase continues", ""},
 		"no plan":             {fails(in(rebuild), "PlanNotFound", "RecoveryPlan fleet/dev does not exist"), why.Failed, "does not exist", "has finished", "create the plan"},
-		"broken YAML": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "StateInvalid", "state/web.yaml:3: bad indentation"), why.Failed,
-			"state/web.yaml:3", "Cluster dev was not touched", "refloat lint"},
-		"a bootstrap Secret is missing": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "SecretUnusable", "Secret fleet/sops-age does not exist"), why.Failed,
-			"sops-age", "was not touched", "create or fix the Secret in namespace fleet"},
-		"forbidden": {fails(notDeleted(in(teardown, v1beta1.PhasePreflight)), "TeardownForbidden", "the plan forbids deleting Cluster fleet/dev (spec.teardown.policy)"), why.Refused,
-			"forbids", "was not touched", "spec.teardown.policy"},
-		"something is lost": {fails(notDeleted(in(teardown, v1beta1.PhasePreflight)), "WouldLose", "1 object would be lost with Cluster dev: ConfigMap shop/mine"), why.Refused,
+		"something is lost": {loses(notDeleted(in(teardown, v1beta1.PhasePreflight)), lost), why.Refused,
 			"ConfigMap shop/mine", "was not touched", "commit the objects"},
-		"unknown loss": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "LossUnknown", "data loss unknown for Cluster dev"), why.Refused,
+		"unknown loss": {loses(notDeleted(in(rebuild, v1beta1.PhasePreflight)), nil), why.Refused,
 			"data loss unknown", "was not touched", "refloat rebuild dev --ungraceful"},
 		"held": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "Held", "Hold fleet/load-test protects cluster dev"), why.Refused,
 			"load-test", "was not touched", "--override holds"},
@@ -214,8 +221,7 @@ func TestExplain(t *testing.T) {
 		"a fence":                     {waits(takesOver(v1beta1.PhaseFence, nil), "Cluster API to delete Cluster dev"), why.Waiting, "to delete Cluster dev", "otherwise Refloat asks for your decision in", ""},
 		"a switch hook":               {fails(takesOver(v1beta1.PhaseSwitch, nil), "HookFailed", "hook switch-dns answers 500"), why.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
 		"a failover called off":       {fails(takesOver(v1beta1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), why.Interrupted, "not today", "may or may not be fenced", "refloat failover back dev"},
-		"a standby":                   {fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Fence = "" }), "StandbyDiffers", "1 of 9"), why.Failed, "1 of 9", "nothing was fenced", "refloat teardown PLAN"},
-		"a failback from the unknown": {fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Fence = "" }), "LossUnknown", "data loss unknown"), why.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
+		"a failback from the unknown": {loses(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Fence = "" }), nil), why.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
 		"another plan is active":      {fails(in(rebuild), "NotActive", "plan other has been active"), why.Refused, "plan other has been active", "has finished", "refloat failover back dev"},
 		"done": {func() *v1beta1.RecoveryRun {
 			run := in(teardown, v1beta1.PhaseTeardown)
@@ -281,14 +287,11 @@ func TestNoRebuildAdviceForHealthyClusters(t *testing.T) {
 // TestCommandsNameTheNamespace checks that commands name the run's namespace when the current one
 // is different.
 func TestCommandsNameTheNamespace(t *testing.T) {
-	untouched := in(rebuild, v1beta1.PhasePreflight)
-	untouched.Status.Target = nil
 	for name, run := range map[string]*v1beta1.RecoveryRun{
 		"approval":   waits(in(teardown, v1beta1.PhaseApproval), "a user other than ada to approve"),
 		"budget":     waitsBecause(in(teardown, v1beta1.PhaseTeardown), "BudgetExceeded", "a slot of TeardownBudget nightly"),
 		"other run":  behind("dev-0"),
 		"waves":      fails(in(rebuild, v1beta1.PhaseWaves), "NotApplied", "Deployment shop/web failed"),
-		"loss":       fails(untouched, "WouldLose", "1 object"),
 		"failover":   fails(takesOver(v1beta1.PhaseSwitch, nil), "HookFailed", "500"),
 		"serving":    fails(in(rebuild), "NotActive", "plan other has been active"),
 		"withdrawn":  withdrawnProposal("Cancelled"),
@@ -316,14 +319,14 @@ func TestCommandsNameTheNamespace(t *testing.T) {
 // TestLossAdviceNamesThePlanOfTheDeletedCluster checks that a failback names the other plan,
 // because it deletes the cluster of that plan.
 func TestLossAdviceNamesThePlanOfTheDeletedCluster(t *testing.T) {
-	for _, reason := range []string{"WouldLose", "LossUnknown"} {
-		run := fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) {
+	for reason, preview := range map[string]*loss.Preview{"WouldLose": lost, "LossUnknown": nil} {
+		run := loses(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) {
 			run.Spec.Operation, run.Spec.Failover = v1beta1.OperationFailback, nil
 			f := run.Status.Failover
 			f.From, f.To, f.Fence = f.To, f.From, ""
-		}), reason, "1 object would be lost with Cluster spare")
+		}), preview)
 		do := strings.Join(why.Explain(run, t0, "fleet").Do, "\n")
-		if !strings.Contains(do, "refloat loss other") || strings.Contains(do, "loss dev") || strings.Contains(do, "adopt dev") || !strings.Contains(do, "refloat failover back dev") {
+		if !strings.Contains(do, "refloat loss other -n fleet") || strings.Contains(do, "loss dev") || strings.Contains(do, "adopt dev") || !strings.Contains(do, "refloat failover back dev") {
 			t.Errorf("%s: to do: %s", reason, do)
 		}
 	}
