@@ -208,6 +208,16 @@ linters:
           deny:
             - pkg: github.com/refloat-dev/refloat/manifests/lint
               desc: lint reads the results of the other packages
+        manifests-index:
+          files: ["${base-path}/manifests/index/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests$
+            - github.com/refloat-dev/refloat/manifests/kinds
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: order, lint and drill ask the index
         manifests-kinds:
           files: ["${base-path}/manifests/kinds/**", "!$test"]
           list-mode: lax

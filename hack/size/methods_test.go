@@ -5,24 +5,12 @@ import (
 	"os"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 )
 
 // maxMethods is the number of methods from which a type no longer stands for one idea.
 const maxMethods = 40
-
-// notSplitYet are the types that have more. Remove each when it is split, and add none.
-var notSplitYet = []string{
-	"manifests/apply.engine",
-	"manifests/drill.quarantine",
-	"manifests/gitops.driver",
-	"manifests/lint.checker",
-	"manifests/order.builder",
-	"manifests/render.survey",
-	"manifests/verify.verifier",
-}
 
 var receiver = regexp.MustCompile(`(?m)^func \((?:\w+ )?\*?(\w+)`)
 
@@ -47,7 +35,7 @@ func TestTypesHaveFewMethods(t *testing.T) {
 		t.Fatal("the pattern finds no methods")
 	}
 	for name, n := range methods {
-		if n > maxMethods && !slices.Contains(notSplitYet, name) {
+		if n > maxMethods {
 			t.Errorf("%s has %d methods (limit %d); split it into types that each stand for one idea", name, n, maxMethods)
 		}
 	}

@@ -3,9 +3,11 @@ package apply
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -13,42 +15,47 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/health"
-	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
 // listsAtOnce limits the parallel lists before the first write.
 const listsAtOnce = 8
 
+// adopter marks the items that need no write, before the first one.
+type adopter struct {
+	*target
+	items   []item
+	watcher *watcher
+}
+
 // adopt finds the objects that an earlier process of this run, or an earlier run, has applied.
 // It sends one list request for each served kind. The lists also return the versions from which
 // watches can start.
-func (e *engine) adopt(ctx context.Context) error {
+func (a *adopter) adopt(ctx context.Context) error {
 	kinds := map[schema.GroupVersionKind]bool{}
-	for i := range e.items {
-		kinds[e.graph.Nodes[i].Object.GroupVersionKind()] = true
+	for i := range a.items {
+		kinds[a.objects[i].GroupVersionKind()] = true
 	}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(listsAtOnce)
 	for gvk := range kinds {
-		if !e.kinds.Served(gvk) {
+		if !a.kinds.Served(gvk) {
 			continue
 		}
 		group.Go(func() error {
-			r, _ := e.kinds.Lookup(gvk)
-			return e.adoptKind(ctx, r)
+			r, _ := a.kinds.Lookup(gvk)
+			return a.adoptKind(ctx, r)
 		})
 	}
-	group.Go(func() error { return e.recall(ctx) })
-	if e.needsClasses() {
-		group.Go(func() error { return e.client.LearnStorageClasses(ctx, e.kinds, e.classes) })
+	group.Go(func() error { return a.recall(ctx) })
+	if a.needsClasses() {
+		group.Go(func() error { return a.client.LearnStorageClasses(ctx, a.kinds, a.classes) })
 	}
 	return group.Wait()
 }
 
-func (e *engine) needsClasses() bool {
-	for id := range e.index {
+func (a *adopter) needsClasses() bool {
+	for id := range a.index {
 		if id.Group == "" && id.Kind == "PersistentVolumeClaim" {
 			return true
 		}
@@ -57,46 +64,46 @@ func (e *engine) needsClasses() bool {
 }
 
 // adoptKind writes only to items of its kind, so kinds can be read in parallel.
-func (e *engine) adoptKind(ctx context.Context, r cluster.Resource) error {
+func (a *adopter) adoptKind(ctx context.Context, r cluster.Resource) error {
 	if !r.Listable {
 		return nil
 	}
 	found := false
 	adopt := func(m metav1.Object, live *unstructured.Unstructured) {
-		i, ok := e.index[manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.GetNamespace(), Name: m.GetName()}]
-		if !ok || e.graph.Nodes[i].Object.GroupVersionKind() != r.GroupVersionKind() {
+		i, ok := a.index[manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.GetNamespace(), Name: m.GetName()}]
+		if !ok || a.objects[i].GroupVersionKind() != r.GroupVersionKind() {
 			return
 		}
 		found = true
-		if e.mayAdopt(e.graph.Nodes[i].Object, r, m, live) {
-			it := &e.items[i]
+		if a.mayAdopt(a.objects[i], r, m, live) {
+			it := &a.items[i]
 			it.seen.uid = m.GetUID()
-			it.adopted, it.appliedAt, it.resource, it.mapped = true, appliedAt(m, e.graph.Nodes[i].Object.Manager()), r, true
+			it.adopted, it.appliedAt, it.resource, it.mapped = true, appliedAt(m, a.objects[i].Manager()), r, true
 		}
 	}
-	version, err := e.listForAdoption(ctx, r, adopt)
+	version, err := a.listForAdoption(ctx, r, adopt)
 	if err != nil {
 		return fmt.Errorf("find already applied objects: %w", err)
 	}
 	if !found {
-		e.watcher.from(r, version)
+		a.watcher.from(r, version)
 	}
 	return nil
 }
 
 // listForAdoption reads only what mayAdopt needs.
-func (e *engine) listForAdoption(
+func (a *adopter) listForAdoption(
 	ctx context.Context,
 	r cluster.Resource,
 	each func(metav1.Object, *unstructured.Unstructured),
 ) (version string, err error) {
-	if e.Inherited {
-		return e.client.List(ctx, r, func(u *unstructured.Unstructured) error {
+	if a.Inherited {
+		return a.client.List(ctx, r, func(u *unstructured.Unstructured) error {
 			each(u, u)
 			return nil
 		})
 	}
-	return e.client.ListMetadata(ctx, r, func(m *metav1.PartialObjectMetadata) error {
+	return a.client.ListMetadata(ctx, r, func(m *metav1.PartialObjectMetadata) error {
 		each(m, nil)
 		return nil
 	})
@@ -105,13 +112,13 @@ func (e *engine) listForAdoption(
 // mayAdopt reports whether a live object needs no write. If this run wrote it, nothing has
 // changed, because a run applies one commit. If an earlier run wrote it, applying it again must
 // also change nothing.
-func (e *engine) mayAdopt(object manifests.Object, r cluster.Resource, m metav1.Object, live *unstructured.Unstructured) bool {
+func (a *adopter) mayAdopt(object manifests.Object, r cluster.Resource, m metav1.Object, live *unstructured.Unstructured) bool {
 	switch {
 	case m.GetDeletionTimestamp() != nil, m.GetAnnotations()[keys.AnnotationUnfinished] != "":
 		return false
 	case !managed(m.GetManagedFields(), object.Manager()) && !bare(object):
 		return false
-	case !e.Inherited || rulesOf(object).Write == manifests.WriteCreate:
+	case !a.Inherited || rulesOf(object).Write == manifests.WriteCreate:
 		return true
 	}
 	return verify.Unchanged(object, r, live)
@@ -150,42 +157,27 @@ func appliedAt(m metav1.Object, manager string) time.Time {
 	return m.GetCreationTimestamp().Time
 }
 
-// start takes over the adopted objects and opens their gates.
-func (e *engine) start(ctx context.Context) {
-	now := e.Clock.Now()
-	e.sched.onRelease = func(i int) { e.items[i].releasedAt = e.Clock.Now() }
-	for i := range e.items {
-		if e.sched.nodes[i].released {
-			e.items[i].releasedAt = now
-		}
+// recall reads which objects finished their work in an earlier process.
+func (a *adopter) recall(ctx context.Context) error {
+	if !slices.ContainsFunc(a.objects, once) {
+		return nil
 	}
-	for i := range e.items {
-		it := &e.items[i]
-		object := e.graph.Nodes[i].Object
-		switch {
-		case it.adopted:
-			it.phase, it.startedAt, it.deadline = applied, it.appliedAt, now.Add(e.timeout(i))
-			e.timers.add(it.deadline, i)
-		case it.recorded:
-			e.workDone(i)
-		default:
+	record, err := a.client.Get(ctx, configMaps, recordNamespace, recordName)
+	if apierrors.IsNotFound(err) {
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("read which hooks have already run: %w", err)
+	}
+	data, _, _ := unstructured.NestedStringMap(record.Object, "data")
+	for i := range a.items {
+		object := a.objects[i]
+		if !once(object) {
 			continue
 		}
-		e.sched.take(i)
-		e.tally.Applied++
-		e.sched.observe(i, order.Applied)
-		if it.retired {
-			e.assessed(i)
-			continue
+		if key, err := recordKey(object); err == nil && data[key] != "" {
+			a.items[i].recorded = true
 		}
-		it.watched = e.needsWatch(object, it.resource)
-		if it.watched {
-			it.seen.Assessment = health.Assessment{Status: health.Progressing, Message: "already applied; reading its status"}
-			e.watcher.open(ctx, it.resource)
-			e.watchPods(i, now)
-		} else {
-			it.seen.Assessment = e.assessUnwatched(object, it.resource)
-		}
-		e.assessed(i)
 	}
+	return nil
 }

@@ -173,11 +173,11 @@ func Run(ctx context.Context, g *order.Graph, o Options) (result *Result, err er
 	}
 	defer func() {
 		if p := recover(); p != nil {
-			result, err = e.result(), e.fault(p)
+			result, err = e.reporter.result(), e.fault(p)
 		}
 	}()
 	err = e.run(ctx)
-	return e.result(), err
+	return e.reporter.result(), err
 }
 
 func (o Options) withDefaults() Options {

@@ -31,19 +31,19 @@ type approval struct {
 // approve starts the approval of the InstallPlan that a Subscription waits for. It retries until
 // the run ends, because the run can still apply the roles that it needs.
 func (e *engine) approve(ctx context.Context, i int) {
-	it := &e.items[i]
+	it := &e.tracker.items[i]
 	name := it.seen.InstallPlan
-	if name == "" || name == it.approval.plan || it.phase != applied || e.stopping {
+	if name == "" || name == it.approval.plan || it.phase != applied || e.tracker.stopping {
 		return
 	}
 	it.approval = approval{item: i, plan: name}
-	namespace, subscriptions := e.graph.Nodes[i].Object.GetNamespace(), it.resource
+	p := &approver{e.target, it.resource, e.objects[i].GetNamespace()}
 	e.watcher.spawn(ctx, func() {
 		for failures := 1; ctx.Err() == nil; failures++ {
 			a := approval{item: i, plan: name}
-			pinned, err := e.pinned(ctx, subscriptions, namespace)
+			pinned, err := p.pinned(ctx)
 			if err == nil && len(pinned) > 0 {
-				err = e.approvePinned(ctx, &a, namespace, pinned)
+				err = p.approvePinned(ctx, &a, pinned)
 			}
 			if err != nil {
 				a.refusal = cluster.Explain(err, openshift.InstallPlan, e.Confidential)
@@ -57,16 +57,22 @@ func (e *engine) approve(ctx context.Context, i int) {
 	})
 }
 
+// approver approves the InstallPlans of a namespace, as far as the repository names their versions.
+type approver struct {
+	*target
+	subscriptions cluster.Resource
+	namespace     string
+}
+
 // pinned returns the startingCSV of the Subscriptions in a namespace. It omits those that have
 // installed another version, because their startingCSV would be an upgrade.
-func (e *engine) pinned(ctx context.Context, subscriptions cluster.Resource, namespace string) (versions []string, err error) {
-	for i := range e.graph.Len() {
-		o := e.graph.Nodes[i].Object
+func (p *approver) pinned(ctx context.Context) (versions []string, err error) {
+	for _, o := range p.objects {
 		version := openshift.StartingVersion(o.Unstructured)
-		if version == "" || o.GetNamespace() != namespace {
+		if version == "" || o.GetNamespace() != p.namespace {
 			continue
 		}
-		live, err := e.client.Get(ctx, subscriptions, namespace, o.GetName())
+		live, err := p.client.Get(ctx, p.subscriptions, p.namespace, o.GetName())
 		if apierrors.IsNotFound(err) {
 			continue // OLM does not install it yet
 		} else if err != nil {
@@ -81,8 +87,8 @@ func (e *engine) pinned(ctx context.Context, subscriptions cluster.Resource, nam
 
 // approvePinned approves an InstallPlan if it installs only pinned versions. The write fails if the
 // InstallPlan has changed since it was read.
-func (e *engine) approvePinned(ctx context.Context, a *approval, namespace string, pinned []string) error {
-	plan, err := e.client.Get(ctx, installPlans, namespace, a.plan)
+func (p *approver) approvePinned(ctx context.Context, a *approval, pinned []string) error {
+	plan, err := p.client.Get(ctx, installPlans, p.namespace, a.plan)
 	if err != nil || nested.Bool(plan.Object, "spec", "approved") {
 		return err
 	}
@@ -93,7 +99,7 @@ func (e *engine) approvePinned(ctx context.Context, a *approval, namespace strin
 	patch := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": plan.GetAPIVersion(), "kind": plan.GetKind(), "spec": map[string]any{"approved": true},
 		"metadata": map[string]any{
-			"namespace":       namespace,
+			"namespace":       p.namespace,
 			"name":            a.plan,
 			"uid":             string(plan.GetUID()),
 			"resourceVersion": plan.GetResourceVersion(),
@@ -103,25 +109,14 @@ func (e *engine) approvePinned(ctx context.Context, a *approval, namespace strin
 	if err != nil {
 		return fmt.Errorf("encode the approval: %w", err)
 	}
-	if _, err := e.client.Apply(ctx, cluster.Write{
-		Resource: installPlans, Namespace: namespace, Name: a.plan, Body: body, Manager: manifests.FieldManager + "-approval",
+	if _, err := p.client.Apply(ctx, cluster.Write{
+		Resource: installPlans, Namespace: p.namespace, Name: a.plan, Body: body, Manager: manifests.FieldManager + "-approval",
 	}); err != nil {
 		return err
 	}
 	a.given = true
-	e.Log.Info("approved an InstallPlan, because it installs only the startingCSV of Subscriptions", "installPlan", namespace+"/"+a.plan)
+	p.Log.Info("approved an InstallPlan, because it installs only the startingCSV of Subscriptions", "installPlan", p.namespace+"/"+a.plan)
 	return nil
-}
-
-// approved records the result of an attempt, for the progress and the report.
-func (e *engine) approved(a *approval) {
-	it := &e.items[a.item]
-	if a.given {
-		it.note = "Refloat approved InstallPlan " + a.plan
-	}
-	if a.plan == it.approval.plan {
-		it.approval, e.tally.changed = *a, true
-	}
 }
 
 // message describes the health of an accepted object.

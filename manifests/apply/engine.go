@@ -7,56 +7,34 @@ import (
 	"maps"
 	"time"
 
-	"golang.org/x/sync/singleflight"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/health"
-	"github.com/refloat-dev/refloat/manifests/health/unpulled"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // engine runs the parts together. Only the goroutine of loop accesses its state. All others
 // send events.
 type engine struct {
-	Options
-	graph   *order.Graph
-	client  *cluster.Client
-	kinds   *cluster.Kinds
-	sched   *scheduler
-	limiter *limiter
-	watcher *watcher
-	classes *cluster.StorageClasses
-	refresh singleflight.Group
-	// checks has an entry for each check of pods in flight.
-	checks chan struct{}
-	// unpulled is nil without Partial. last is true when only postponed objects are left.
-	unpulled *unpulled.Set
-	last     bool
+	*target
+	tracker  *tracker
+	reporter *reporter
+	writer   *writer
+	watcher  *watcher
+	limiter  *limiter
+
 	// holding has the objects that are not released yet. released is nil if there are none.
 	holding  map[manifests.ID]bool
 	released <-chan manifests.ID
 
-	items    []item // one for each object: Graph.Nodes[:Len()]
-	index    map[manifests.ID]int
-	leaders  health.Leaders
-	events   chan event
-	timers   timers
-	timer    clock.Timer
-	inFlight int
-	probes   int
-	// queued are tasks that run in parallel to the writes. underway counts the running ones.
-	queued   []task
-	underway int
-	stopping bool // an object failed, so nothing more is sent
-	tally    tally
-	reported time.Time
-	broken   error
-	// hasPools is true after the first MachineConfigPool was seen.
-	hasPools bool
+	events chan event
+	timer  clock.Timer
+	// These count the writes, probes and tasks that have yet to send their event.
+	inFlight, probes, underway int
+	broken                     error
 }
 
 // event is a result from another goroutine. Exactly one field is set.
@@ -86,41 +64,14 @@ func newEngine(g *order.Graph, o Options, client *cluster.Client) (*engine, erro
 	if err != nil {
 		return nil, err
 	}
-	e := &engine{
-		Options: o,
-		graph:   g,
-		client:  client,
-		kinds:   &cluster.Kinds{},
-		sched:   sched,
-		limiter: newLimiter(o.Concurrency),
-		items:   make([]item, g.Len()),
-		index:   make(map[manifests.ID]int, g.Len()),
-		events:  make(chan event, eventBuffer),
-		classes: &cluster.StorageClasses{},
-		checks:  make(chan struct{}, checksAtOnce),
-	}
-	e.leaders = health.Leaders{}
-	for i := range e.items {
-		e.items[i].seen.Assessment = health.Assessment{Status: health.Missing}
-		switch object := g.Nodes[i].Object; {
-		case isDefinition(object):
-			e.kinds.Announce(object.Unstructured)
-		case object.ID().GroupKind() == cluster.StorageClassKind.GroupKind():
-			e.classes.Learn(object.Unstructured)
-		}
-	}
-	objects := make([]manifests.Object, len(e.items))
-	for i := range e.items {
-		objects[i] = g.Nodes[i].Object
-		e.index[e.kinds.LiveID(objects[i])] = i
-	}
-	if o.Partial && !o.Simulated {
-		e.unpulled = unpulled.New(objects)
-	}
+	t := newTarget(g, o, client)
+	e := &engine{target: t, tracker: newTracker(t, sched), limiter: newLimiter(o.Concurrency), events: make(chan event, eventBuffer)}
+	e.reporter = &reporter{graph: g, run: e.tracker}
+	e.watcher = newWatcher(t, e.events)
+	e.writer = &writer{target: t, watcher: e.watcher}
 	if o.Hold != nil {
 		e.holding, e.released = maps.Clone(o.Hold.Objects), o.Hold.Released
 	}
-	e.tally = newTally(g)
 	return e, nil
 }
 
@@ -128,7 +79,6 @@ func newEngine(g *order.Graph, o Options, client *cluster.Client) (*engine, erro
 func (e *engine) run(ctx context.Context) error {
 	// The Kubernetes libraries take their logger from the context.
 	ctx, cancel := context.WithCancel(klog.NewContext(ctx, e.Log.V(1)))
-	e.watcher = newWatcher(e)
 	// All goroutines end before run returns.
 	defer func() {
 		cancel()
@@ -145,9 +95,9 @@ func (e *engine) run(ctx context.Context) error {
 	}
 	e.timer = e.Clock.NewTimer(time.Hour)
 	defer e.timer.Stop()
-	e.start(ctx)
+	e.tracker.start(ctx, e.watcher)
 	err := e.loop(ctx)
-	e.report(true)
+	e.reporter.report(true)
 	return err
 }
 
@@ -159,7 +109,7 @@ func (e *engine) prepare(ctx context.Context) error {
 	} else if err != nil {
 		return err
 	}
-	return e.adopt(ctx)
+	return (&adopter{e.target, e.tracker.items, e.watcher}).adopt(ctx)
 }
 
 // loop sends objects and handles events until all objects are done.
@@ -172,12 +122,12 @@ func (e *engine) loop(ctx context.Context) error {
 			return e.broken
 		}
 		if e.over() {
-			if e.sweep() || e.queuePostponed() {
+			if e.tracker.sweep() || e.tracker.queuePostponed() {
 				continue
 			}
-			return e.verdict()
+			return e.reporter.verdict()
 		}
-		e.report(false)
+		e.reporter.report(false)
 		e.setTimer()
 		select {
 		case ev := <-e.events:
@@ -186,9 +136,9 @@ func (e *engine) loop(ctx context.Context) error {
 		case id, one := <-e.released:
 			e.queueHeld(id, one)
 		case <-e.timer.C():
-			e.expire(e.Clock.Now())
+			e.tracker.expire(e.Clock.Now())
 		case <-ctx.Done():
-			e.stopping = true
+			e.tracker.stopping = true
 			return fmt.Errorf("applying was interrupted: %w", context.Cause(ctx))
 		}
 	}
@@ -214,7 +164,7 @@ func (e *engine) settle() {
 		case ev.answer != nil:
 			e.inFlight--
 			if ev.answer.err == nil {
-				e.accepted(ev.answer)
+				e.tracker.accepted(ev.answer)
 			}
 		case ev.probed != nil:
 			e.probes--
@@ -231,11 +181,11 @@ type task struct {
 }
 
 func (e *engine) beside(ctx context.Context) {
-	for _, t := range e.queued {
+	for _, t := range e.tracker.queued {
 		e.underway++
 		go func() { e.events <- e.perform(ctx, t) }()
 	}
-	e.queued = nil
+	e.tracker.queued = nil
 }
 
 func (e *engine) perform(ctx context.Context, t task) (ev event) {
@@ -248,49 +198,33 @@ func (e *engine) perform(ctx context.Context, t task) (ev event) {
 }
 
 func (e *engine) over() bool {
-	if e.stopping && e.inFlight > 0 || !e.stopping && !e.tally.complete() {
+	if e.tracker.stopping && e.inFlight > 0 || !e.tracker.stopping && !e.tracker.tally.complete() {
 		return false
 	}
-	return e.underway <= e.needless()
-}
-
-func (e *engine) verdict() error {
-	failed := &Error{}
-	for i := range e.items {
-		switch it := &e.items[i]; {
-		case it.failed && !it.given:
-			failed.Failed = append(failed.Failed, e.resultOf(i))
-		case it.attempts == 0 && it.phase == waiting:
-			failed.Skipped++
-		}
-	}
-	if len(failed.Failed) == 0 {
-		return nil
-	}
-	return failed
+	return e.underway <= e.tracker.needless()
 }
 
 // send sends objects until the limit is reached.
 func (e *engine) send(ctx context.Context) {
-	for !e.stopping && e.limiter.allows(e.inFlight) {
-		i, ok := e.sched.next()
+	for !e.tracker.stopping && e.limiter.allows(e.inFlight) {
+		i, ok := e.tracker.sched.next()
 		if !ok {
 			return
 		}
-		if e.hold(i) || e.postpone(i) {
+		if e.hold(i) || e.tracker.postpone(i) {
 			continue
 		}
-		it := &e.items[i]
+		it := &e.tracker.items[i]
 		if it.attempts == 0 {
 			it.startedAt = e.Clock.Now()
-			it.deadline = it.startedAt.Add(e.timeout(i))
+			it.deadline = it.startedAt.Add(e.tracker.timeout(i))
 		}
 		it.attempts++
 		it.phase = inFlight
 		e.inFlight++
 		e.ready(ctx, it, i)
 		j := job{item: i, resource: it.resource, mapped: it.mapped, watched: it.watched, create: it.create}
-		go func() { e.events <- event{answer: e.attempt(ctx, j)} }()
+		go func() { e.events <- event{answer: e.writer.attempt(ctx, j)} }()
 	}
 }
 
@@ -300,7 +234,7 @@ func (e *engine) ready(ctx context.Context, it *item, i int) {
 	if it.mapped {
 		return
 	}
-	object := e.graph.Nodes[i].Object
+	object := e.objects[i]
 	if it.resource, it.mapped = e.kinds.Lookup(object.GroupVersionKind()); !it.mapped {
 		return
 	}
@@ -317,32 +251,49 @@ func (e *engine) handle(ctx context.Context, ev event) {
 		e.limiter.answered(ev.answer.latency, ev.answer.verdict.overloaded)
 		switch {
 		case ev.answer.err == nil:
-			e.accepted(ev.answer)
+			e.tracker.accepted(ev.answer)
 		case apierrors.IsUnauthorized(ev.answer.err):
-			e.broken, e.stopping = loggedOut(ev.answer.err), true
+			e.broken, e.tracker.stopping = loggedOut(ev.answer.err), true
 		default:
-			e.refused(ev.answer)
+			e.tracker.refused(ev.answer)
 		}
 		e.probe(ctx, ev.answer.item)
 		e.approve(ctx, ev.answer.item)
 	case ev.observed != nil:
-		e.observed(ev.observed)
+		e.tracker.observed(ev.observed)
 		e.probe(ctx, ev.observed.item)
 		e.approve(ctx, ev.observed.item)
 	case ev.followed != nil:
-		e.follow(ev.followed)
+		e.tracker.follow(ev.followed)
 	case ev.approval != nil:
-		e.approved(ev.approval)
+		e.tracker.approved(ev.approval)
 	case ev.probed != nil:
 		e.probes--
-		e.probed(ev.probed)
+		e.tracker.probed(ev.probed)
 	case ev.explained != nil:
 		e.underway--
-		e.explainedNow(ev.explained)
+		e.tracker.explainedNow(ev.explained)
 	case ev.retired != nil:
 		e.underway--
-		e.retiredNow(ev.retired)
+		e.tracker.retiredNow(ev.retired)
 	case ev.broken != nil:
-		e.broken, e.stopping = ev.broken, true
+		e.broken, e.tracker.stopping = ev.broken, true
 	}
+}
+
+func (e *engine) setTimer() {
+	next := time.Hour
+	if at, ok := e.tracker.timers.next(); ok {
+		next = max(at.Sub(e.Clock.Now()), 0)
+	}
+	if e.Progress != nil && e.tracker.tally.changed {
+		next = min(next, max(progressEvery-e.Clock.Since(e.reporter.reported), 0))
+	}
+	if !e.timer.Stop() {
+		select {
+		case <-e.timer.C():
+		default:
+		}
+	}
+	e.timer.Reset(next)
 }

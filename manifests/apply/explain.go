@@ -32,40 +32,35 @@ type explained struct {
 	pods    pods.Finding
 }
 
-func (e *engine) hasPods(i int) bool {
-	_, ok := pods.Selector(e.graph.Nodes[i].Object)
-	return ok
-}
-
 // grace is the longest time between two checks, and the time for which an invalid image is tolerated.
-func (e *engine) grace(i int) time.Duration { return min(suspicion, e.timeout(i)/4) }
+func (t *tracker) grace(i int) time.Duration { return min(suspicion, t.timeout(i)/4) }
 
 // watchPods schedules the next check of the pods of a workload.
-func (e *engine) watchPods(i int, now time.Time) {
-	it := &e.items[i]
-	if !it.watched || !e.hasPods(i) {
+func (t *tracker) watchPods(i int, now time.Time) {
+	it := &t.items[i]
+	if !it.watched || !t.hasPods(i) {
 		return
 	}
-	delay := e.grace(i)
-	if !e.Simulated {
+	delay := t.grace(i)
+	if !t.Simulated {
 		delay = min(delay, max(firstSuspicion, now.Sub(it.appliedAt)))
 	}
 	it.suspectAt = now.Add(delay)
-	e.timers.add(it.suspectAt, i)
+	t.timers.add(it.suspectAt, i)
 }
 
 // explain marks an object as failed. If it has pods, they are checked first.
-func (e *engine) explain(i int, verdict string) {
-	if !e.hasPods(i) || e.items[i].phase != applied {
-		e.fail(i, verdict)
+func (t *tracker) explain(i int, verdict string) {
+	if !t.hasPods(i) || t.items[i].phase != applied {
+		t.fail(i, verdict)
 		return
 	}
-	e.look(i, verdict)
+	t.look(i, verdict)
 }
 
 // look queues a check of the pods. There is only one check at a time for each workload.
-func (e *engine) look(i int, verdict string) {
-	it := &e.items[i]
+func (t *tracker) look(i int, verdict string) {
+	it := &t.items[i]
 	if it.explaining {
 		if verdict != "" {
 			it.pendingFailure = verdict
@@ -73,29 +68,29 @@ func (e *engine) look(i int, verdict string) {
 		return
 	}
 	it.explaining = true
-	object := e.graph.Nodes[i].Object
+	object := t.objects[i]
 	logs := pods.NoLog
 	switch {
-	case e.Simulated:
+	case t.Simulated:
 	case verdict != "":
 		logs = pods.AnyLog
 	case object.GetKind() == "Job": // it may delete its pods when it fails
 		logs = pods.LogOfProblem
 	}
-	e.queued = append(e.queued, task{item: i, do: func(ctx context.Context) event {
-		e.checks <- struct{}{}
-		defer func() { <-e.checks }()
-		found, err := pods.Inspector{Client: e.client, Confidential: e.Confidential}.Inspect(ctx, object, logs)
+	t.queued = append(t.queued, task{item: i, do: func(ctx context.Context) event {
+		t.checks <- struct{}{}
+		defer func() { <-t.checks }()
+		found, err := pods.Inspector{Client: t.client, Confidential: t.Confidential}.Inspect(ctx, object, logs)
 		if err != nil {
-			e.Log.V(1).Info("cannot read the pods of a workload", "object", e.name(i), "error", err.Error())
+			t.Log.V(1).Info("cannot read the pods of a workload", "object", t.name(i), "error", err.Error())
 		}
 		return event{explained: &explained{item: i, verdict: verdict, pods: found}}
 	}})
 }
 
 // explainedNow handles the result of a check, unless the object became ready in the meantime.
-func (e *engine) explainedNow(x *explained) {
-	it := &e.items[x.item]
+func (t *tracker) explainedNow(x *explained) {
+	it := &t.items[x.item]
 	pendingFailure := it.pendingFailure
 	it.explaining, it.pendingFailure = false, ""
 	if it.phase != applied || it.done() {
@@ -103,44 +98,44 @@ func (e *engine) explainedNow(x *explained) {
 	}
 	// The pods of a failed Job may be gone, and a crashing container may be ready for a moment.
 	if x.pods.Cause != "" || x.verdict+pendingFailure == "" && it.pods.Cause != pods.Crash {
-		it.pods, e.tally.changed = x.pods, true
+		it.pods, t.tally.changed = x.pods, true
 	}
-	for _, i := range e.unpulled.Add(x.item, x.pods) {
-		if e.items[i].phase == applied {
-			e.assessed(i)
+	for _, i := range t.unpulled.Add(x.item, x.pods) {
+		if t.items[i].phase == applied {
+			t.assessed(i)
 		}
 	}
 	switch {
 	case it.done():
 	case x.verdict != "":
-		e.fail(x.item, it.pods.After(x.verdict))
+		t.fail(x.item, it.pods.After(x.verdict))
 	case pendingFailure != "":
-		e.look(x.item, pendingFailure) // with the log
-	case e.hopeless(x.item, x.pods):
-		e.fail(x.item, "waiting does not help: "+x.pods.Why)
+		t.look(x.item, pendingFailure) // with the log
+	case t.hopeless(x.item, x.pods):
+		t.fail(x.item, "waiting does not help: "+x.pods.Why)
 	}
 }
 
 // hopeless reports whether a workload fails before its timeout. Waiting solves most problems: an image
 // may be pushed later, a container may wait for another one, and a missing Secret may come from an
 // operator that is still starting.
-func (e *engine) hopeless(i int, f pods.Finding) bool {
+func (t *tracker) hopeless(i int, f pods.Finding) bool {
 	neverPulled := f.Cause == pods.ImageInvalid || f.Cause == pods.ImageNotOnNode
 	switch {
 	case !f.OwnImage:
 		return false
-	case e.Partial:
+	case t.Partial:
 		return neverPulled || f.Cause == pods.ImageNotFound
 	}
 	// A DaemonSet may still be loading the image onto the node.
-	waitingSince := e.items[i].deadline.Add(-e.timeout(i))
-	return neverPulled && e.Clock.Since(waitingSince) >= e.grace(i)
+	waitingSince := t.items[i].deadline.Add(-t.timeout(i))
+	return neverPulled && t.Clock.Since(waitingSince) >= t.grace(i)
 }
 
 // needless returns the number of checks in flight whose workload is done.
-func (e *engine) needless() (n int) {
-	for i := range e.items {
-		if it := &e.items[i]; it.explaining && it.done() {
+func (t *tracker) needless() (n int) {
+	for i := range t.items {
+		if it := &t.items[i]; it.explaining && it.done() {
 			n++
 		}
 	}
@@ -150,10 +145,10 @@ func (e *engine) needless() (n int) {
 // steady keeps a workload progressing until it has stayed ready for a while, because a container
 // without a readiness probe is ready between its crashes. This applies after the workload was ready
 // and failed, and with Partial from the start.
-func (e *engine) steady(i int) {
-	it, object, now := &e.items[i], e.graph.Nodes[i].Object, e.Clock.Now()
+func (t *tracker) steady(i int) {
+	it, object, now := &t.items[i], t.objects[i], t.Clock.Now()
 	switch {
-	case e.Simulated || object.GetKind() == "Job" || !it.watched || !e.hasPods(i) || !unprobed(object):
+	case t.Simulated || object.GetKind() == "Job" || !it.watched || !t.hasPods(i) || !unprobed(object):
 	case it.seen.Settles != nil:
 	case it.seen.Status != health.Healthy:
 		it.fell, it.readySince = it.fell || !it.readySince.IsZero(), time.Time{}
@@ -161,11 +156,11 @@ func (e *engine) steady(i int) {
 		if it.readySince.IsZero() {
 			it.readySince = now
 		}
-		if until := it.readySince.Add(steadiness); (it.fell || e.Partial) && until.After(now) {
+		if until := it.readySince.Add(steadiness); (it.fell || t.Partial) && until.After(now) {
 			it.seen.Assessment = health.Assessment{Status: health.Progressing, Message: "ready; checking that its containers keep running",
 				Settles: &health.Settled{At: until, Status: health.Healthy, Message: it.seen.Message}}
 			if !it.fell {
-				e.release(i) // so that the check does not add to the recovery time in each wave
+				t.release(i) // so that the check does not add to the recovery time in each wave
 			}
 		}
 	}

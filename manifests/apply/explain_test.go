@@ -23,7 +23,7 @@ func waitingFor(t *testing.T, container map[string]any, partial bool) (*engine, 
 	if err != nil {
 		t.Fatal(err)
 	}
-	e.accepted(&answer{watched: true, seen: observation{Assessment: health.Assessment{Status: health.Progressing}}})
+	e.tracker.accepted(&answer{watched: true, seen: observation{Assessment: health.Assessment{Status: health.Progressing}}})
 	return e, clock
 }
 
@@ -43,8 +43,8 @@ func TestImagesThatFailBeforeTheTimeout(t *testing.T) {
 	} {
 		e, clock := waitingFor(t, nil, tt.partial)
 		clock.Step(tt.after)
-		e.explainedNow(&explained{pods: pods.Finding{Cause: tt.cause, OwnImage: tt.own}})
-		if e.items[0].failed != tt.failed {
+		e.tracker.explainedNow(&explained{pods: pods.Finding{Cause: tt.cause, OwnImage: tt.own}})
+		if e.tracker.items[0].failed != tt.failed {
 			t.Errorf("%+v", tt)
 		}
 	}
@@ -54,10 +54,10 @@ func TestImagesThatFailBeforeTheTimeout(t *testing.T) {
 func TestFailedJobCrashed(t *testing.T) {
 	for found, want := range map[pods.Cause]pods.Cause{"": pods.Crash, pods.Starting: pods.Crash, pods.Evicted: pods.Evicted} {
 		e, _ := waitingFor(t, nil, true)
-		e.items[0].seen.Assessment = health.Assessment{Status: health.Failed, Crashed: true}
-		e.assessed(0)
-		e.explainedNow(&explained{verdict: "the Job failed", pods: pods.Finding{Cause: found}})
-		if got := e.resultOf(0); got.Cause != want || !got.Failed {
+		e.tracker.items[0].seen.Assessment = health.Assessment{Status: health.Failed, Crashed: true}
+		e.tracker.assessed(0)
+		e.tracker.explainedNow(&explained{verdict: "the Job failed", pods: pods.Finding{Cause: found}})
+		if got := e.reporter.resultOf(0); got.Cause != want || !got.Failed {
 			t.Errorf("with pods that show %q: %+v", found, got)
 		}
 	}
@@ -65,8 +65,8 @@ func TestFailedJobCrashed(t *testing.T) {
 
 func TestCheckOfReadyWorkloadDoesNotDelayTheEnd(t *testing.T) {
 	e, _ := waitingFor(t, nil, false)
-	e.look(0, "")
-	e.observed(&observed{observation: observation{Assessment: health.Assessment{Status: health.Healthy}}})
+	e.tracker.look(0, "")
+	e.tracker.observed(&observed{observation: observation{Assessment: health.Assessment{Status: health.Healthy}}})
 	for underway, want := range map[int]bool{1: true, 2: false} { // the second task is not a check
 		if e.underway = underway; e.over() != want {
 			t.Errorf("with %d tasks, over is not %t", underway, want)
@@ -100,15 +100,15 @@ func TestReadinessBetweenCrashesDoesNotCount(t *testing.T) {
 		e, clock := waitingFor(t, container, tt.partial)
 		for _, step := range tt.steps {
 			if status, ok := map[rune]health.Status{'+': health.Healthy, '-': health.Progressing}[step]; ok {
-				e.observed(&observed{observation: observation{Assessment: health.Assessment{Status: status}}})
+				e.tracker.observed(&observed{observation: observation{Assessment: health.Assessment{Status: status}}})
 				continue
 			}
-			clock.Step(map[rune]time.Duration{'.': steadiness, ',': 2 * time.Second, '>': e.timeout(0) - time.Second}[step])
-			e.expire(clock.Now())
+			clock.Step(map[rune]time.Duration{'.': steadiness, ',': 2 * time.Second, '>': e.tracker.timeout(0) - time.Second}[step])
+			e.tracker.expire(clock.Now())
 		}
 		// No check of the pods ends here, so a timeout stays in pendingFailure.
-		if e.tally.complete() != tt.done || (e.items[0].pendingFailure != "") != tt.late {
-			t.Errorf("%+v: %+v", tt, e.items[0].seen)
+		if e.tracker.tally.complete() != tt.done || (e.tracker.items[0].pendingFailure != "") != tt.late {
+			t.Errorf("%+v: %+v", tt, e.tracker.items[0].seen)
 		}
 	}
 }

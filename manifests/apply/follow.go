@@ -2,7 +2,6 @@ package apply
 
 import (
 	"context"
-	"maps"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -41,39 +40,10 @@ type followed struct {
 
 // tellFollowers reports the change of an object that others can follow.
 func (w *watcher) tellFollowers(ctx context.Context, u *unstructured.Unstructured, deleted bool) {
-	switch l, ok := health.LeaderOf(u, w.e.environment()); {
+	switch l, ok := health.LeaderOf(u, w.environment()); {
 	case ok && deleted:
 		w.send(ctx, event{followed: &followed{kind: l.ID.GroupKind(), deleted: l.ID}})
 	case ok:
 		w.send(ctx, event{followed: &followed{kind: l.ID.GroupKind(), leaders: health.Leaders{l.ID: l}}})
-	}
-}
-
-// follow records a change and assesses the followers again. The two watches are independent, so
-// either event can arrive first.
-func (e *engine) follow(f *followed) {
-	maps.DeleteFunc(e.leaders, func(id manifests.ID, _ health.Leader) bool {
-		return id == f.deleted || f.whole && id.GroupKind() == f.kind
-	})
-	maps.Copy(e.leaders, f.leaders)
-	if !e.hasPools && f.kind == openshift.MachineConfigPool && len(f.leaders) > 0 {
-		e.allowReboots()
-	}
-	for i := range e.items {
-		if it := &e.items[i]; it.seen.Follows.GroupKind() == f.kind && it.phase == applied && !it.retired {
-			e.assessed(i)
-		}
-	}
-}
-
-// allowReboots extends the timeout of the objects that reboot nodes. A cluster without pools, such
-// as one with a hosted control plane, never rolls them out, so they keep the normal timeout there.
-func (e *engine) allowReboots() {
-	e.hasPools = true
-	for i := range e.items {
-		if it := &e.items[i]; it.phase == applied && reboots(e.graph.Nodes[i].Object) {
-			it.deadline = e.Clock.Now().Add(e.timeout(i))
-			e.timers.add(it.deadline, i)
-		}
 	}
 }

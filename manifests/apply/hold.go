@@ -1,8 +1,6 @@
 package apply
 
-import (
-	"github.com/refloat-dev/refloat/manifests"
-)
+import "github.com/refloat-dev/refloat/manifests"
 
 // Hold keeps objects from being sent until work outside of the run has ended. Their time limits start after that.
 type Hold struct {
@@ -16,8 +14,8 @@ type Hold struct {
 
 // hold reports whether an object has to wait for its release.
 func (e *engine) hold(i int) bool {
-	e.items[i].held = e.holding[e.graph.Nodes[i].Object.ID()]
-	return e.items[i].held
+	e.tracker.items[i].held = e.holding[e.objects[i].ID()]
+	return e.tracker.items[i].held
 }
 
 // queueHeld queues one held object, or all.
@@ -25,9 +23,9 @@ func (e *engine) queueHeld(id manifests.ID, one bool) {
 	if delete(e.holding, id); !one {
 		e.holding, e.released = nil, nil
 	}
-	for i := range e.items {
-		if e.items[i].held && !e.hold(i) {
-			e.sched.again(i)
+	for i := range e.tracker.items {
+		if e.tracker.items[i].held && !e.hold(i) {
+			e.tracker.sched.again(i)
 		}
 	}
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -77,44 +76,9 @@ func recordKey(object manifests.Object) (string, error) {
 	return hex.EncodeToString(sum[:]), nil
 }
 
-// recall reads which objects finished their work in an earlier process.
-func (e *engine) recall(ctx context.Context) error {
-	needed := false
-	for i := range e.items {
-		needed = needed || once(e.graph.Nodes[i].Object)
-	}
-	if !needed {
-		return nil
-	}
-	record, err := e.client.Get(ctx, configMaps, recordNamespace, recordName)
-	if apierrors.IsNotFound(err) {
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("read which hooks have already run: %w", err)
-	}
-	data, _, _ := unstructured.NestedStringMap(record.Object, "data")
-	for i := range e.items {
-		object := e.graph.Nodes[i].Object
-		if !once(object) {
-			continue
-		}
-		if key, err := recordKey(object); err == nil && data[key] != "" {
-			e.items[i].recorded = true
-		}
-	}
-	return nil
-}
-
-// workDone marks an object that finished its work in an earlier process and no longer exists.
-func (e *engine) workDone(i int) {
-	it := &e.items[i]
-	it.phase, it.adopted, it.retired = applied, true, true
-	it.seen.Assessment = health.Assessment{Status: health.Healthy, Message: "already finished and deleted"}
-}
-
 // retirement describes what to do with an object that has finished its work.
 type retirement struct {
+	*target
 	item     int
 	resource cluster.Resource
 	uid      types.UID
@@ -127,78 +91,45 @@ type retired struct {
 	err  error
 }
 
-// retire queues the retirement of an object once.
-func (e *engine) retire(i int, succeeded bool) {
-	it := &e.items[i]
-	object := e.graph.Nodes[i].Object
-	if it.retired || !once(object) || it.phase != applied {
-		return
-	}
-	it.retired = true
-	r := retirement{item: i, resource: it.resource, uid: it.seen.uid, record: succeeded && !it.recorded && works(object)}
-	if hook := e.rules(i).Hook; hook != nil {
-		r.remove = succeeded && hook.DeleteSucceeded || !succeeded && hook.DeleteFailed
-	}
-	if r.record || r.remove {
-		e.queued = append(e.queued, task{item: i, do: func(ctx context.Context) event {
-			return event{retired: &retired{item: i, err: e.recordAndDelete(ctx, r)}}
-		}})
-	}
-}
-
-// sweep retires the objects that supported hooks, after everything else is done. It reports
-// whether there is anything to wait for.
-func (e *engine) sweep() bool {
-	if e.stopping {
-		return false // a failed hook needs them when it runs again
-	}
-	for i := range e.items {
-		if helps(e.graph.Nodes[i].Object) {
-			e.retire(i, true)
-		}
-	}
-	return len(e.queued) > 0
-}
-
 // retireAttempts limits the attempts for each request of a retirement.
 const retireAttempts = 5
 
 // recordAndDelete first records the work and then deletes the object. Recording twice is harmless.
-func (e *engine) recordAndDelete(ctx context.Context, r retirement) error {
-	object := e.graph.Nodes[r.item].Object
+func (r *retirement) recordAndDelete(ctx context.Context) error {
+	object := r.objects[r.item]
 	if r.record {
-		if err := e.withRetries(ctx, func() error { return e.writeRecord(ctx, object) }); err != nil {
+		if err := r.withRetries(ctx, func() error { return r.writeRecord(ctx, object) }); err != nil {
 			return fmt.Errorf("finished, but this was not recorded: %w", err)
 		}
 	}
 	if !r.remove {
 		return nil
 	}
-	err := e.withRetries(ctx, func() error {
-		return e.client.Delete(ctx, r.resource, object.GetNamespace(), object.GetName(), r.uid)
+	err := r.withRetries(ctx, func() error {
+		return r.client.Delete(ctx, r.resource, object.GetNamespace(), object.GetName(), r.uid)
 	})
 	if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) {
-		return fmt.Errorf("finished, but not deleted: %s", cluster.Explain(err, object.GroupVersionKind().GroupKind(), e.Confidential))
+		return fmt.Errorf("finished, but not deleted: %s", cluster.Explain(err, object.GroupVersionKind().GroupKind(), r.Confidential))
 	}
 	return nil
 }
 
 // withRetries retries temporary errors.
-func (e *engine) withRetries(ctx context.Context, do func() error) error {
+func (r *retirement) withRetries(ctx context.Context, do func() error) error {
 	for attempt := 1; ; attempt++ {
 		err := do()
 		if err == nil || attempt == retireAttempts || judge(err).action != retry || apierrors.IsNotFound(err) {
 			return err
 		}
 		select {
-		case <-e.Clock.After(backoff(attempt, 0, e.Random())):
+		case <-r.Clock.After(backoff(attempt, 0, r.Random())):
 		case <-ctx.Done():
 			return errors.Join(err, context.Cause(ctx))
 		}
 	}
 }
 
-func (e *engine) writeRecord(ctx context.Context, object manifests.Object) error {
+func (r *retirement) writeRecord(ctx context.Context, object manifests.Object) error {
 	key, err := recordKey(object)
 	if err != nil {
 		return err
@@ -210,25 +141,12 @@ func (e *engine) writeRecord(ctx context.Context, object manifests.Object) error
 			"name":      recordName,
 			"labels":    map[string]string{keys.LabelBootstrapSecret: "true"},
 		},
-		"data": map[string]string{key: object.ID().String() + " at " + e.Clock.Now().UTC().Format(time.RFC3339)},
+		"data": map[string]string{key: object.ID().String() + " at " + r.Clock.Now().UTC().Format(time.RFC3339)},
 	})
 	if err != nil {
 		return fmt.Errorf("encode the record: %w", err)
 	}
-	_, err = e.client.Apply(ctx, cluster.Write{Resource: configMaps, Namespace: recordNamespace, Name: recordName,
+	_, err = r.client.Apply(ctx, cluster.Write{Resource: configMaps, Namespace: recordNamespace, Name: recordName,
 		Body: body, Manager: manifests.FieldManager + "-hook-" + key[:16]})
 	return err
-}
-
-func (e *engine) retiredNow(r *retired) {
-	if r.err == nil {
-		return
-	}
-	e.Log.Info("cannot record or delete a finished object", "object", e.name(r.item), "reason", r.err.Error())
-	it := &e.items[r.item]
-	it.note = r.err.Error()
-	if it.explaining { // the check of its pods failed
-		it.explaining = false
-		e.fail(r.item, it.note)
-	}
 }

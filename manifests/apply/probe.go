@@ -6,8 +6,6 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/health"
-	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // probed reports whether the API server serves all versions of a new kind. served is false if
@@ -26,8 +24,8 @@ func isDefinition(o manifests.Object) bool {
 // Established is not enough, because another replica of the API server can learn about the kind
 // later.
 func (e *engine) probe(ctx context.Context, i int) {
-	it := &e.items[i]
-	object := e.graph.Nodes[i].Object
+	it := &e.tracker.items[i]
+	object := e.objects[i]
 	if it.served || it.probing || it.phase != applied || it.seen.Message != unserved || !isDefinition(object) {
 		return
 	}
@@ -43,26 +41,26 @@ func (e *engine) probe(ctx context.Context, i int) {
 			}
 			e.events <- event{probed: p}
 		}()
-		p.served = e.ask(ctx, kinds)
+		p.served = e.watcher.ask(ctx, kinds)
 	}()
 }
 
 // ask probes each version until the API server serves all of them or ctx ends.
-func (e *engine) ask(ctx context.Context, kinds []cluster.Resource) bool {
+func (w *watcher) ask(ctx context.Context, kinds []cluster.Resource) bool {
 	for _, r := range kinds {
 		for attempt := 1; ; attempt++ {
-			version, err := e.client.Probe(ctx, r)
+			version, err := w.client.Probe(ctx, r)
 			if err == nil {
 				// A kind that was served before can have instances. A watch that starts now
 				// would not show them.
-				if !e.kinds.Served(r.GroupVersionKind()) {
-					e.watcher.from(r, version)
+				if !w.kinds.Served(r.GroupVersionKind()) {
+					w.from(r, version)
 				}
 				break
 			}
-			e.Log.V(1).Info("a new kind is not served yet", "resource", r.String(), "error", err.Error())
+			w.Log.V(1).Info("a new kind is not served yet", "resource", r.String(), "error", err.Error())
 			select {
-			case <-e.Clock.After(probeDelay(attempt, e.Random())):
+			case <-w.Clock.After(probeDelay(attempt, w.Random())):
 			case <-ctx.Done():
 				return false
 			}
@@ -75,18 +73,4 @@ func (e *engine) ask(ctx context.Context, kinds []cluster.Resource) bool {
 // can wait for it.
 func probeDelay(attempt int, random float64) time.Duration {
 	return min(backoff(attempt, 0, random)/4, time.Second)
-}
-
-func (e *engine) probed(p *probed) {
-	it := &e.items[p.item]
-	it.probing = false
-	if !p.served || it.phase != applied {
-		return
-	}
-	it.served = true
-	e.sched.observe(p.item, order.Served)
-	if it.seen.Message == unserved {
-		it.seen.Assessment = health.Assessment{Status: health.Healthy}
-		e.assessed(p.item)
-	}
 }

@@ -88,37 +88,44 @@ func (t *tally) earliest() (int, bool) {
 	return t.first, t.first < len(t.left)
 }
 
+// reporter describes a run: its progress while it lasts, and its result.
+type reporter struct {
+	graph    *order.Graph
+	run      *tracker
+	reported time.Time
+}
+
 // report calls Progress, at most once per progressEvery except for the last call.
-func (e *engine) report(last bool) {
-	if e.Progress == nil || !last && (!e.tally.changed || e.Clock.Since(e.reported) < progressEvery) {
+func (r *reporter) report(last bool) {
+	if r.run.Progress == nil || !last && (!r.run.tally.changed || r.run.Clock.Since(r.reported) < progressEvery) {
 		return
 	}
-	e.reported, e.tally.changed = e.Clock.Now(), false
-	p := e.tally.Progress
-	if w, ok := e.tally.earliest(); ok {
+	r.reported, r.run.tally.changed = r.run.Clock.Now(), false
+	p := r.run.tally.Progress
+	if w, ok := r.run.tally.earliest(); ok {
 		p.Wave = w + 1
-		p.Waiting, p.Since, p.Until = e.waitingFor(w)
+		p.Waiting, p.Since, p.Until = r.waitingFor(w)
 	}
-	e.Progress(p)
+	r.run.Progress(p)
 }
 
 // waitingFor describes the first object of a wave whose pods have an error, or else the first that
 // is not done.
-func (e *engine) waitingFor(wave int) (sentence string, since, until time.Time) {
-	members := e.graph.Waves[wave]
+func (r *reporter) waitingFor(wave int) (sentence string, since, until time.Time) {
+	members := r.graph.Waves[wave]
 	at := slices.IndexFunc(members, func(i int) bool {
-		it := &e.items[i]
+		it := &r.run.items[i]
 		return !it.done() && it.pods.Cause != "" && it.pods.Cause != pods.Starting
 	})
 	if at < 0 {
-		at = slices.IndexFunc(members, func(i int) bool { return !e.items[i].done() })
+		at = slices.IndexFunc(members, func(i int) bool { return !r.run.items[i].done() })
 	}
 	if at < 0 {
 		return "", time.Time{}, time.Time{}
 	}
-	i, it := members[at], &e.items[members[at]]
-	sentence = fmt.Sprintf("%s: %s", e.graph.Nodes[i].Object.ID(), e.stateOf(i))
-	if others := e.tally.left[wave] - 1; others > 0 {
+	i, it := members[at], &r.run.items[members[at]]
+	sentence = fmt.Sprintf("%s: %s", r.run.objects[i].ID(), r.stateOf(i))
+	if others := r.run.tally.left[wave] - 1; others > 0 {
 		sentence += fmt.Sprintf(" (and %d more of wave %d)", others, wave+1)
 	}
 	if it.phase == applied {
@@ -127,15 +134,15 @@ func (e *engine) waitingFor(wave int) (sentence string, since, until time.Time) 
 	return sentence, it.startedAt, it.deadline
 }
 
-func (e *engine) stateOf(i int) string {
-	it := &e.items[i]
+func (r *reporter) stateOf(i int) string {
+	it := &r.run.items[i]
 	switch {
 	case it.failed:
 		return it.lastError
 	case it.phase == applied:
 		return pods.Finding{Why: it.pods.Why}.After(it.message())
 	case it.held:
-		return e.Hold.Reason
+		return r.run.Hold.Reason
 	case it.postponed:
 		return "applied last, because its backend does not run"
 	case it.phase == delayed:
@@ -143,53 +150,69 @@ func (e *engine) stateOf(i int) string {
 	case it.phase == inFlight:
 		return "applying"
 	}
-	if edge, ok := e.sched.unmet(i); ok {
-		return fmt.Sprintf("needs %s (%s)", e.need(edge), edge.Reason)
+	if edge, ok := r.run.sched.unmet(i); ok {
+		return fmt.Sprintf("needs %s (%s)", r.need(edge), edge.Reason)
 	}
 	return "queued"
 }
 
 // need describes a dependency and the gate that must open.
-func (e *engine) need(edge order.Edge) string {
-	n := e.graph.Nodes[edge.From]
+func (r *reporter) need(edge order.Edge) string {
+	n := r.graph.Nodes[edge.From]
 	if n.Virtual() {
 		return n.Barrier
 	}
 	return fmt.Sprintf("%s to be %s", n.Object.ID(), strings.ToLower(string(edge.Gate)))
 }
 
-func (e *engine) result() *Result {
-	r := &Result{Objects: make([]ObjectResult, len(e.items))}
-	for i := range e.items {
-		r.Objects[i] = e.resultOf(i)
+func (r *reporter) result() *Result {
+	out := &Result{Objects: make([]ObjectResult, len(r.run.items))}
+	for i := range r.run.items {
+		out.Objects[i] = r.resultOf(i)
 	}
-	return r
+	return out
 }
 
-func (e *engine) resultOf(i int) ObjectResult {
-	it, n := &e.items[i], e.graph.Nodes[i]
-	r := ObjectResult{
+func (r *reporter) resultOf(i int) ObjectResult {
+	it, n := &r.run.items[i], r.graph.Nodes[i]
+	out := ObjectResult{
 		ID: n.Object.ID(), Origin: n.Object.Origin, Wave: n.Wave,
-		Status: it.seen.Status, Message: it.seen.Message, Cause: it.cause(), Failed: it.failed, Optional: e.rules(i).Optional,
+		Status: it.seen.Status, Message: it.seen.Message, Cause: it.cause(), Failed: it.failed, Optional: r.run.rules(i).Optional,
 		ReleasedAt: it.releasedAt, StartedAt: it.startedAt, AppliedAt: it.appliedAt, ReadyAt: it.readyAt,
 		Attempts: it.attempts, Rejection: it.rejection, Adopted: it.adopted, Created: it.refusal != "" && it.phase == applied,
 	}
-	if r.Status == health.NotProvable {
-		r.Unpulled = e.unpulled.Images(i)
+	if out.Status == health.NotProvable {
+		out.Unpulled = r.run.unpulled.Images(i)
 	}
 	switch {
 	case it.failed:
-		r.Message, r.OutputShown = it.lastError, it.pods.OutputShown
+		out.Message, out.OutputShown = it.lastError, it.pods.OutputShown
 	case it.pods.Cause != "":
-		r.Message = e.stateOf(i)
+		out.Message = r.stateOf(i)
 	case it.note != "" && it.phase == applied:
-		r.Message = it.note
-	case r.Created && r.Message == "":
-		r.Message = "created without server-side apply, which refused it: " + it.refusal
+		out.Message = it.note
+	case out.Created && out.Message == "":
+		out.Message = "created without server-side apply, which refused it: " + it.refusal
 	case it.phase == waiting && it.attempts == 0:
-		r.Status, r.Message = health.Missing, "skipped: "+e.stateOf(i)
+		out.Status, out.Message = health.Missing, "skipped: "+r.stateOf(i)
 	case it.phase != applied:
-		r.Status, r.Message = health.Missing, "not applied: "+e.stateOf(i)
+		out.Status, out.Message = health.Missing, "not applied: "+r.stateOf(i)
 	}
-	return r
+	return out
+}
+
+func (r *reporter) verdict() error {
+	failed := &Error{}
+	for i := range r.run.items {
+		switch it := &r.run.items[i]; {
+		case it.failed && !it.given:
+			failed.Failed = append(failed.Failed, r.resultOf(i))
+		case it.attempts == 0 && it.phase == waiting:
+			failed.Skipped++
+		}
+	}
+	if len(failed.Failed) == 0 {
+		return nil
+	}
+	return failed
 }

@@ -30,15 +30,15 @@ func (e *backupError) Error() string { return e.message }
 
 // awaitBackup holds a Velero Restore back until its backup is known. Velero never
 // looks at a failed Restore again, and a restore cannot be undone. It checks no other objects.
-func (e *engine) awaitBackup(ctx context.Context, object manifests.Object) error {
-	if e.Simulated || object.GroupVersionKind().GroupKind() != (schema.GroupKind{Group: veleroGroup, Kind: "Restore"}) {
+func (w *writer) awaitBackup(ctx context.Context, object manifests.Object) error {
+	if w.Simulated || object.GroupVersionKind().GroupKind() != (schema.GroupKind{Group: veleroGroup, Kind: "Restore"}) {
 		return nil
 	}
 	var backups []backup
 	var unread string
 	err := errors.Join(
-		e.eachBeside(ctx, object, "BackupStorageLocation", func(u *unstructured.Unstructured) { unread = cmp.Or(unread, whyUnread(u)) }),
-		e.eachBeside(ctx, object, "Backup", func(u *unstructured.Unstructured) { backups = append(backups, backupOf(u)) }))
+		w.eachBeside(ctx, object, "BackupStorageLocation", func(u *unstructured.Unstructured) { unread = cmp.Or(unread, whyUnread(u)) }),
+		w.eachBeside(ctx, object, "Backup", func(u *unstructured.Unstructured) { backups = append(backups, backupOf(u)) }))
 	if err != nil {
 		return err
 	}
@@ -54,12 +54,12 @@ func (e *engine) awaitBackup(ctx context.Context, object manifests.Object) error
 }
 
 // eachBeside visits the objects of another kind in the API group and the namespace of an object.
-func (e *engine) eachBeside(ctx context.Context, object manifests.Object, kind string, visit func(*unstructured.Unstructured)) error {
-	resource, err := e.lookup(ctx, object.GroupVersionKind().GroupVersion().WithKind(kind))
+func (w *writer) eachBeside(ctx context.Context, object manifests.Object, kind string, visit func(*unstructured.Unstructured)) error {
+	resource, err := w.lookup(ctx, object.GroupVersionKind().GroupVersion().WithKind(kind))
 	if err != nil {
 		return err
 	}
-	_, err = e.client.List(ctx, resource, func(u *unstructured.Unstructured) error {
+	_, err = w.client.List(ctx, resource, func(u *unstructured.Unstructured) error {
 		if u.GetNamespace() == object.GetNamespace() {
 			visit(u)
 		}

@@ -22,27 +22,27 @@ func TestMissingReportsSettleByTimer(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got := takeAll(e.sched); len(got) != 1 {
+			if got := takeAll(e.tracker.sched); len(got) != 1 {
 				t.Fatalf("%d objects may go, want 1", len(got))
 			}
 			at := start.Add(30 * time.Second)
-			e.accepted(&answer{item: 0, seen: observation{Assessment: health.Assessment{
+			e.tracker.accepted(&answer{item: 0, seen: observation{Assessment: health.Assessment{
 				Status: health.Progressing, Message: "silent", Settles: &health.Settled{At: at, Status: then, Message: "silent"}}}})
-			if due, ok := e.timers.next(); !ok || !due.Equal(at) {
+			if due, ok := e.tracker.timers.next(); !ok || !due.Equal(at) {
 				t.Fatalf("the timer is set for %v", due)
 			}
-			e.expire(at.Add(-time.Nanosecond))
-			if e.tally.Healthy != 0 || e.stopping {
+			e.tracker.expire(at.Add(-time.Nanosecond))
+			if e.tracker.tally.Healthy != 0 || e.tracker.stopping {
 				t.Fatal("settled too early")
 			}
-			e.expire(at)
+			e.tracker.expire(at)
 			if then == health.Failed {
-				if !e.stopping || !e.items[0].failed {
+				if !e.tracker.stopping || !e.tracker.items[0].failed {
 					t.Error("the failure was not taken up")
 				}
 				return
 			}
-			if got := takeAll(e.sched); len(got) != 1 || e.items[0].seen.Message != "silent" {
+			if got := takeAll(e.tracker.sched); len(got) != 1 || e.tracker.items[0].seen.Message != "silent" {
 				t.Errorf("%d objects may go behind it, want 1", len(got))
 			}
 		})
@@ -58,13 +58,13 @@ func TestNewReportsReplaceThePendingStatus(t *testing.T) {
 		t.Fatal(err)
 	}
 	at := start.Add(30 * time.Second)
-	e.accepted(&answer{item: 0, seen: observation{version: "1", Assessment: health.Assessment{
+	e.tracker.accepted(&answer{item: 0, seen: observation{version: "1", Assessment: health.Assessment{
 		Status: health.Progressing, Settles: &health.Settled{At: at, Status: health.Healthy}}}})
-	e.observed(&observed{item: 0, observation: observation{version: "2", Assessment: health.Assessment{
+	e.tracker.observed(&observed{item: 0, observation: observation{version: "2", Assessment: health.Assessment{
 		Status: health.Progressing, Message: "at work"}}})
-	e.expire(at)
-	if e.tally.Healthy != 0 || e.items[0].seen.Message != "at work" {
-		t.Errorf("%s %q", e.items[0].seen.Status, e.items[0].seen.Message)
+	e.tracker.expire(at)
+	if e.tracker.tally.Healthy != 0 || e.tracker.items[0].seen.Message != "at work" {
+		t.Errorf("%s %q", e.tracker.items[0].seen.Status, e.tracker.items[0].seen.Message)
 	}
 }
 

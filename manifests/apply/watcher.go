@@ -15,8 +15,9 @@ import (
 
 // watcher assesses live objects with one watch for each resource. It does not cache objects.
 type watcher struct {
-	e  *engine
-	wg sync.WaitGroup
+	*target
+	events chan<- event
+	wg     sync.WaitGroup
 
 	mu     sync.Mutex
 	opened map[schema.GroupVersionResource]bool
@@ -25,9 +26,10 @@ type watcher struct {
 	since map[schema.GroupVersionResource]string
 }
 
-func newWatcher(e *engine) *watcher {
+func newWatcher(t *target, events chan<- event) *watcher {
 	return &watcher{
-		e:      e,
+		target: t,
+		events: events,
 		opened: map[schema.GroupVersionResource]bool{},
 		since:  map[schema.GroupVersionResource]string{},
 	}
@@ -64,7 +66,7 @@ func (w *watcher) spawn(ctx context.Context, f func()) {
 	w.wg.Go(func() {
 		defer func() {
 			if p := recover(); p != nil {
-				w.broken(ctx, w.e.fault(p))
+				w.broken(ctx, w.fault(p))
 			}
 		}()
 		f()
@@ -85,14 +87,14 @@ func (w *watcher) run(ctx context.Context, r cluster.Resource, version string) {
 				return
 			} else if err != nil {
 				failures++
-				w.e.Log.V(1).Info("cannot list objects; retrying", "resource", r.String(), "error", err.Error())
+				w.Log.V(1).Info("cannot list objects; retrying", "resource", r.String(), "error", err.Error())
 				w.pause(ctx, failures)
 				continue
 			}
 		}
 		if err := w.follow(ctx, r, version); err != nil {
 			failures++
-			w.e.Log.V(1).Info("a watch ended; restarting it", "resource", r.String(), "error", err.Error())
+			w.Log.V(1).Info("a watch ended; restarting it", "resource", r.String(), "error", err.Error())
 			w.pause(ctx, failures)
 		}
 		version = ""
@@ -101,7 +103,7 @@ func (w *watcher) run(ctx context.Context, r cluster.Resource, version string) {
 
 func (w *watcher) pause(ctx context.Context, failures int) {
 	select {
-	case <-w.e.Clock.After(backoff(failures, 0, w.e.Random())):
+	case <-w.Clock.After(backoff(failures, 0, w.Random())):
 	case <-ctx.Done():
 	}
 }
@@ -109,11 +111,11 @@ func (w *watcher) pause(ctx context.Context, failures int) {
 // list assesses all existing objects and reports missing ones.
 func (w *watcher) list(ctx context.Context, r cluster.Resource) (string, error) {
 	found, leaders := map[int]bool{}, health.Leaders{}
-	version, err := w.e.client.List(ctx, r, func(u *unstructured.Unstructured) error {
-		if l, ok := health.LeaderOf(u, w.e.environment()); ok {
+	version, err := w.client.List(ctx, r, func(u *unstructured.Unstructured) error {
+		if l, ok := health.LeaderOf(u, w.environment()); ok {
 			leaders[l.ID] = l
 		}
-		if i, ok := w.e.index[manifests.IDOf(u)]; ok {
+		if i, ok := w.index[manifests.IDOf(u)]; ok {
 			found[i] = true
 			w.tell(ctx, i, u)
 		}
@@ -125,7 +127,7 @@ func (w *watcher) list(ctx context.Context, r cluster.Resource) (string, error) 
 	if leads(r) {
 		w.send(ctx, event{followed: &followed{kind: r.GroupVersionKind().GroupKind(), leaders: leaders, whole: true}})
 	}
-	for id, i := range w.e.index {
+	for id, i := range w.index {
 		if id.Group == r.Group && id.Kind == r.Kind && !found[i] {
 			w.gone(ctx, i, version)
 		}
@@ -135,9 +137,9 @@ func (w *watcher) list(ctx context.Context, r cluster.Resource) (string, error) 
 
 // follow watches until the watch cannot continue.
 func (w *watcher) follow(ctx context.Context, r cluster.Resource, version string) error {
-	return w.e.client.Follow(ctx, r, version, func(u *unstructured.Unstructured, deleted bool) error {
+	return w.client.Follow(ctx, r, version, func(u *unstructured.Unstructured, deleted bool) error {
 		w.tellFollowers(ctx, u, deleted)
-		switch i, ours := w.e.index[manifests.IDOf(u)]; {
+		switch i, ours := w.index[manifests.IDOf(u)]; {
 		case ours && deleted:
 			w.gone(ctx, i, u.GetResourceVersion())
 		case ours:
@@ -145,7 +147,7 @@ func (w *watcher) follow(ctx context.Context, r cluster.Resource, version string
 		}
 		return nil
 	}, func(p any) error {
-		err := w.e.fault(p)
+		err := w.fault(p)
 		w.broken(ctx, err)
 		return err
 	})
@@ -153,12 +155,12 @@ func (w *watcher) follow(ctx context.Context, r cluster.Resource, version string
 
 func (w *watcher) tell(ctx context.Context, item int, u *unstructured.Unstructured) {
 	w.send(ctx, event{observed: &observed{item: item, observation: observation{
-		version: u.GetResourceVersion(), uid: u.GetUID(), Assessment: health.Assess(u, w.e.environment())}}})
+		version: u.GetResourceVersion(), uid: u.GetUID(), Assessment: health.Assess(u, w.environment())}}})
 }
 
 func (w *watcher) gone(ctx context.Context, item int, version string) {
 	w.send(ctx, event{observed: &observed{item: item, observation: observation{
-		version: version, Assessment: health.Assess(nil, w.e.environment())}}})
+		version: version, Assessment: health.Assess(nil, w.environment())}}})
 }
 
 // broken ends the run. Otherwise, it would wait forever for events of this watch.
@@ -168,7 +170,7 @@ func (w *watcher) broken(ctx context.Context, err error) {
 
 func (w *watcher) send(ctx context.Context, ev event) {
 	select {
-	case w.e.events <- ev:
+	case w.events <- ev:
 	case <-ctx.Done():
 	}
 }

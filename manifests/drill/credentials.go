@@ -11,7 +11,8 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
@@ -59,13 +60,32 @@ func isCredentialKey(key string) bool {
 	return isCredentialName(key) || slices.Contains(secretFiles, strings.ToLower(key))
 }
 
+// cloudAccess follows the references of pods to cloud credentials.
+type cloudAccess struct {
+	*draft
+	// makers has the objects from which operators create each Secret. One without a namespace can be in any.
+	makers map[manifests.ID][]*index.Item
+}
+
+func newCloudAccess(d *draft) *cloudAccess {
+	a := &cloudAccess{d, map[manifests.ID][]*index.Item{}}
+	for _, it := range d.given.Items {
+		for _, c := range it.Facts().Creates {
+			for _, id := range c.IDs(it.Raw, it.ID.Namespace) {
+				a.makers[id] = append(a.makers[id], it)
+			}
+		}
+	}
+	return a
+}
+
 // credentials describes how a workload gets cloud credentials, or returns an empty string if it
 // has none. The text contains only the keys of Secrets, never values.
-func (q *quarantine) credentials(w *workload) string {
+func (a *cloudAccess) credentials(w *workload) string {
 	account := w.account()
-	if i, ok := q.index[account]; ok {
+	if i, ok := a.given.Position(account); ok {
 		for _, key := range identities {
-			if named(q.objects[i].Object, key) {
+			if named(a.objects[i].Object, key) {
 				return fmt.Sprintf("has a cloud identity through ServiceAccount %s (%s)", account.Name, key)
 			}
 		}
@@ -75,7 +95,7 @@ func (q *quarantine) credentials(w *workload) string {
 			return fmt.Sprintf("has a cloud identity through %s of its pods", key)
 		}
 	}
-	return cmp.Or(credentialsInSpec(w), q.referencedCredentials(w))
+	return cmp.Or(credentialsInSpec(w), a.referencedCredentials(w))
 }
 
 // named reports whether an object has an annotation or label with this key.
@@ -106,10 +126,10 @@ func credentialsInSpec(w *workload) string {
 }
 
 // referencedCredentials finds credentials among the keys of the Secrets and ConfigMaps of the pods.
-func (q *quarantine) referencedCredentials(w *workload) string {
+func (a *cloudAccess) referencedCredentials(w *workload) string {
 	for _, r := range workloads.References(w.pod) {
 		id := manifests.NewID(r.Kind, r.Namespace(w.id.Namespace), r.Name)
-		for _, key := range q.keys(id) {
+		for _, key := range a.keys(id) {
 			switch {
 			case r.Use == workloads.Environment && isCredentialName(r.Variable+key):
 				return fmt.Sprintf("has cloud credentials in %s of %s (environment of container %s)", key, id, r.In)
@@ -123,87 +143,31 @@ func (q *quarantine) referencedCredentials(w *workload) string {
 
 // keys returns the sorted keys of a Secret or ConfigMap. It includes bootstrap Secrets,
 // SealedSecrets and ExternalSecrets.
-func (q *quarantine) keys(id manifests.ID) []string {
-	keys := slices.Clone(q.o.BootstrapSecrets[id])
-	if i, ok := q.index[id]; ok && id.Name != "" {
+func (a *cloudAccess) keys(id manifests.ID) []string {
+	keys := slices.Clone(a.o.BootstrapSecrets[id])
+	if i, ok := a.given.Position(id); ok && id.Name != "" {
 		for _, field := range []string{"data", "stringData"} {
-			for key := range nested.Map(q.objects[i].Object, field) {
+			for key := range nested.Map(a.objects[i].Object, field) {
 				keys = append(keys, key)
 			}
 		}
 	}
-	sealedID := manifests.ID{Group: "bitnami.com", Kind: "SealedSecret", Namespace: id.Namespace, Name: id.Name}
-	if i, ok := q.index[sealedID]; ok && id.Kind == "Secret" {
-		keys = slices.AppendSeq(keys, maps.Keys(nested.Map(q.objects[i].Object, "spec", "encryptedData")))
-	}
-	externalID := manifests.ID{Group: "external-secrets.io", Kind: "ExternalSecret", Namespace: id.Namespace, Name: id.Name}
-	if i, ok := q.index[externalID]; ok && id.Kind == "Secret" {
-		for _, d := range nested.Maps(q.objects[i].Object, "spec", "data") {
-			keys = append(keys, nested.String(d, "secretKey"))
+	anywhere := manifests.ID{Kind: id.Kind, Name: id.Name}
+	for _, maker := range slices.Concat(a.makers[id], a.makers[anywhere]) {
+		switch maker.ID.Group {
+		case "bitnami.com":
+			keys = slices.AppendSeq(keys, maps.Keys(nested.Map(maker.Spec, "encryptedData")))
+		case "external-secrets.io":
+			keys = append(keys, kinds.Path("data.secretKey").Strings(maker.Spec)...)
+			keys = append(keys, kinds.Path("externalSecretSpec.data.secretKey").Strings(maker.Spec)...)
 		}
 	}
 	slices.Sort(keys)
 	return keys
 }
 
-// disarm removes credentials from the environment of a workload's containers.
-func (q *quarantine) disarm(w *workload) {
-	q.edit(w.at)
-	pod := workloadOf(q.objects[w.at], w.at).pod
-	for _, c := range workloads.Containers(pod) {
-		all, _ := c["env"].([]any)
-		kept := slices.DeleteFunc(slices.Clone(all), func(e any) bool {
-			entry, _ := e.(map[string]any)
-			return isCredentialName(nested.String(entry, "name"))
-		})
-		if len(kept) < len(all) {
-			c["env"] = kept
-		}
-	}
-}
-
 // deepest limits the nesting that is searched.
 const deepest = 64
-
-// armed returns why a drill must not have a custom resource from which an operator can create pods:
-// they would have credentials or real data. It returns an empty string if they have neither, or if
-// the operator is stopped. An object of a kind without a drill rule must not have access to a store either.
-func (q *quarantine) armed(i int, unknown bool) string {
-	o := q.objects[i]
-	gk := o.ID().GroupKind()
-	if builtin.Lookup(gk) != nil || workloadOf(o, i) != nil {
-		return ""
-	}
-	for _, p := range q.stoppedControllers {
-		if p.Handles.Match(gk) {
-			return ""
-		}
-	}
-	if name := armedIn(o.Object); name != "" {
-		return "has cloud credentials in " + name + " for its pods"
-	}
-	if field := storeOf(nested.Map(o.Object, "spec")); unknown && field != "" {
-		return "could write to the store in " + field + " with its credentials"
-	}
-	for _, template := range workloads.Templates(o.Unstructured) {
-		w := &workload{
-			at:          i,
-			id:          o.ID(),
-			podLabels:   nested.StringMap(template, "metadata", "labels"),
-			annotations: nested.StringMap(template, "metadata", "annotations"),
-			pod:         nested.Map(template, "spec"),
-		}
-		if why := q.credentials(w); why != "" {
-			return why
-		}
-		for _, v := range nested.Maps(w.pod, "volumes") {
-			if kind := inPod(v); kind != "" {
-				return "mounts real data in volume " + nested.String(v, "name") + " (" + kind + ")"
-			}
-		}
-	}
-	return ""
-}
 
 // armedIn returns the first variable for cloud credentials in an object.
 func armedIn(object map[string]any) (name string) {
@@ -215,30 +179,4 @@ func armedIn(object map[string]any) (name string) {
 		}
 	})
 	return name
-}
-
-// accounts removes cloud identities from ServiceAccounts, unless a workload that the plan
-// allows or the cluster needs uses them. This includes unused ServiceAccounts, because an
-// operator can assign them to new pods.
-func (q *quarantine) accounts() {
-	needed := map[manifests.ID]bool{}
-	for _, w := range q.pods {
-		if w.treatment == disarmed {
-			q.disarm(w)
-		}
-		if w.treatment == allowed || w.treatment == serves {
-			needed[w.account()] = true
-		}
-	}
-	for i, o := range q.objects {
-		id := o.ID()
-		if id.Kind != "ServiceAccount" || id.Group != "" || needed[id] || q.o.Keeps(id) {
-			continue
-		}
-		for _, key := range identities {
-			if q.drop(i, "metadata", "annotations", key) || q.drop(i, "metadata", "labels", key) {
-				q.record(i, "CloudIdentity", "loses "+key, "no workload in the drill needs it")
-			}
-		}
-	}
 }

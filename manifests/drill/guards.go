@@ -54,21 +54,21 @@ func purpose(o manifests.Object) string {
 	return "it blocks connections outside the cluster, if the network enforces policies"
 }
 
-// guards returns an admission policy that rejects Services of type LoadBalancer. It also covers
+// admissionGuards returns an admission policy that rejects Services of type LoadBalancer. It also covers
 // Services that controllers create, for example for a Gateway.
-func (q *quarantine) guards() []manifests.Object {
-	if q.o.OlderThan130 {
-		q.warnings = append(q.warnings, "the cluster is older than Kubernetes 1.30, so it cannot reject load balancers that controllers create")
+func admissionGuards(d *draft) []manifests.Object {
+	if d.o.OlderThan130 {
+		d.warnings = append(d.warnings, "the cluster is older than Kubernetes 1.30, so it cannot reject load balancers that controllers create")
 		return nil
 	}
 	expression := "!has(object.spec.type) || object.spec.type != 'LoadBalancer'"
 	var names []string
-	for _, o := range q.objects {
-		if id := o.ID(); id.Kind == "Service" && id.Group == "" && q.o.Keeps(id) && nested.String(o.Object, "spec", "type") == "LoadBalancer" {
+	for _, o := range d.objects {
+		if id := o.ID(); id.Kind == "Service" && id.Group == "" && d.o.Keeps(id) && nested.String(o.Object, "spec", "type") == "LoadBalancer" {
 			names = append(names, fmt.Sprintf("'%s/%s'", id.Namespace, id.Name))
 		}
 	}
-	if _, found := openshift.Sign(q.objects); found {
+	if _, found := openshift.Sign(d.objects); found {
 		names = append(names, "'openshift-ingress/router-default'") // it belongs to the drill's own cluster
 	}
 	if len(names) > 0 {
@@ -106,19 +106,19 @@ func shared(namespace string) bool {
 
 // egress returns network policies that deny outgoing connections in all namespaces of the
 // manifests.
-func (q *quarantine) egress() []manifests.Object {
-	if q.o.OpenEgress {
+func egress(d *draft, pods []*workload) []manifests.Object {
+	if d.o.OpenEgress {
 		return nil
 	}
 	var out []manifests.Object
-	for _, ns := range q.namespaces() {
+	for _, ns := range namespaces(d) {
 		if !shared(ns) {
-			out = append(out, q.policy(ns, EgressName, map[string]any{}, q.destinations()))
+			out = append(out, policy(ns, EgressName, map[string]any{}, d.o.destinations()))
 		}
 	}
 	taken := map[string]bool{}
-	for _, w := range q.pods {
-		name, rules := q.ownPolicy(w)
+	for _, w := range pods {
+		name, rules := ownPolicy(d, w)
 		if name == "" {
 			continue
 		}
@@ -131,7 +131,7 @@ func (q *quarantine) egress() []manifests.Object {
 		for k, v := range w.podLabels {
 			labels[k] = v
 		}
-		out = append(out, q.policy(w.id.Namespace, name, map[string]any{"matchLabels": labels}, rules))
+		out = append(out, policy(w.id.Namespace, name, map[string]any{"matchLabels": labels}, rules))
 	}
 	return out
 }
@@ -139,27 +139,27 @@ func (q *quarantine) egress() []manifests.Object {
 // ownPolicy returns the name and rules of a separate policy for a workload. Workloads with
 // unrestricted connections need one. So do the others in kube-system, because that namespace
 // has no policy for all pods.
-func (q *quarantine) ownPolicy(w *workload) (name string, rules []any) {
+func ownPolicy(d *draft, w *workload) (name string, rules []any) {
 	open, system := w.treatment == serves && w.product != nil && w.product.Drill == kinds.RunWithEgress, shared(w.id.Namespace)
 	switch {
-	case len(w.podLabels) == 0, w.treatment == stopped, q.gone[w.at], open == system:
+	case len(w.podLabels) == 0, w.treatment == stopped, d.gone[w.at], open == system:
 		return "", nil
 	case open:
 		return openName + w.id.Name, []any{map[string]any{}}
 	}
-	return EgressName + "-" + w.id.Name, q.destinations()
+	return EgressName + "-" + w.id.Name, d.o.destinations()
 }
 
-func (q *quarantine) policy(namespace, name string, selector map[string]any, rules []any) manifests.Object {
+func policy(namespace, name string, selector map[string]any, rules []any) manifests.Object {
 	return added("networking.k8s.io/v1", "NetworkPolicy", namespace, name, map[string]any{
 		"podSelector": selector, "policyTypes": []any{"Egress"}, "egress": rules,
 	})
 }
 
-func (q *quarantine) namespaces() []string {
+func namespaces(d *draft) []string {
 	var out []string
-	for i, o := range q.objects {
-		if q.gone[i] {
+	for i, o := range d.objects {
+		if d.gone[i] {
 			continue
 		}
 		if id := o.ID(); id.Kind == "Namespace" && id.Group == "" {
@@ -190,20 +190,20 @@ const kubelet = 10250
 // the destinations in the plan. Most networks check the address behind the API server's
 // Service, which is not known yet. So the ports of the API server and the kubelet are open on
 // all private networks, except for the known addresses of other API servers.
-func (q *quarantine) destinations() []any {
-	ports := q.o.APIPorts
+func (o Options) destinations() []any {
+	ports := o.APIPorts
 	if len(ports) == 0 {
 		ports = []int32{6443}
 	}
 	rules := []any{
 		map[string]any{"to": []any{map[string]any{"namespaceSelector": map[string]any{}}}},
 		map[string]any{"to": blocks(nodeCache), "ports": append(portList("UDP", 53), portList("TCP", 53)...)},
-		map[string]any{"to": q.privateNetworks(), "ports": append(portList("TCP", ports...), portList("TCP", kubelet)...)},
+		map[string]any{"to": o.privateNetworks(), "ports": append(portList("TCP", ports...), portList("TCP", kubelet)...)},
 	}
-	if len(q.o.Networks) > 0 {
-		rules = append(rules, map[string]any{"to": blocks(q.o.Networks...)})
+	if len(o.Networks) > 0 {
+		rules = append(rules, map[string]any{"to": blocks(o.Networks...)})
 	}
-	for _, d := range q.o.Destinations {
+	for _, d := range o.Destinations {
 		rule := map[string]any{"to": blocks(d.CIDR)}
 		if len(d.Ports) > 0 {
 			rule["ports"] = portList("TCP", d.Ports...)
@@ -213,11 +213,11 @@ func (q *quarantine) destinations() []any {
 	return rules
 }
 
-func (q *quarantine) privateNetworks() []any {
+func (o Options) privateNetworks() []any {
 	all := blocks(private...)
 	for i, network := range private {
 		var except []any
-		for _, host := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(q.o.LiveServers, q.o.OtherServers)))) {
+		for _, host := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(o.LiveServers, o.OtherServers)))) {
 			if ip, err := netip.ParseAddr(host); err == nil && netip.MustParsePrefix(network).Contains(ip) {
 				except = append(except, netip.PrefixFrom(ip, ip.BitLen()).String())
 			}

@@ -6,8 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -30,11 +33,11 @@ func beginsWith(prefixes func(*kinds.Product) []string, s string) bool {
 }
 
 // uncloud removes the annotations of cloud load balancers and reports whether there were any.
-func uncloud(q *quarantine, i int) bool {
+func uncloud(d *draft, i int) bool {
 	found := false
-	for _, key := range slices.Sorted(maps.Keys(nested.Map(q.objects[i].Object, "metadata", "annotations"))) {
-		if beginsWith(cloudAnnotations, key) && q.drop(i, "metadata", "annotations", key) {
-			q.record(i, "LoadBalancer", "loses "+key, cloudWhy)
+	for _, key := range slices.Sorted(maps.Keys(nested.Map(d.objects[i].Object, "metadata", "annotations"))) {
+		if beginsWith(cloudAnnotations, key) && d.drop(i, "metadata", "annotations", key) {
+			d.record(i, "LoadBalancer", "loses "+key, cloudWhy)
 			found = true
 		}
 	}
@@ -42,76 +45,74 @@ func uncloud(q *quarantine, i int) bool {
 }
 
 // ingress assigns an Ingress to the class unserved if a cloud provider would serve it.
-func ingress(q *quarantine, i int) {
-	o := q.objects[i].Object
+func ingress(d *draft, i int) {
+	o := d.objects[i].Object
 	annotated, classed := nested.String(o, "metadata", "annotations", classAnnotation), nested.String(o, "spec", "ingressClassName")
-	cloudy := uncloud(q, i)
+	cloudy := uncloud(d, i)
 	switch {
 	case annotated == "" && classed == "":
-		cloudy = cloudy || !q.defaultClass()
+		cloudy = cloudy || !defaultClass(d)
 	default:
-		cloudy = q.cloudClass(annotated) || q.cloudClass(classed)
+		cloudy = cloudClass(d, annotated) || cloudClass(d, classed)
 	}
 	if !cloudy {
 		return
 	}
-	q.drop(i, "spec", "ingressClassName")
-	q.annotate(i, classAnnotation, unserved)
-	q.rules(i).HealthIgnored = true
-	q.record(i, "LoadBalancer", "gets a class without a controller", cloudWhy)
+	d.drop(i, "spec", "ingressClassName")
+	d.annotate(i, classAnnotation, unserved)
+	d.rules(i).HealthIgnored = true
+	d.record(i, "LoadBalancer", "gets a class without a controller", cloudWhy)
 }
 
 // cloudClass reports whether a cloud provider serves an Ingress class. The controller decides
 // if the class is in the manifests, otherwise the name.
-func (q *quarantine) cloudClass(name string) bool {
-	if at, ok := q.classAt("networking.k8s.io", "IngressClass", name); ok {
-		return beginsWith(cloudControllers, nested.String(q.objects[at].Object, "spec", "controller"))
+func cloudClass(d *draft, name string) bool {
+	if at, ok := classAt(d, index.IngressClass, name); ok {
+		return beginsWith(cloudControllers, nested.String(d.objects[at].Object, "spec", "controller"))
 	}
 	return slices.Contains(kinds.Collect(cloudClasses), name)
 }
 
 // defaultClass reports whether the manifests have a default IngressClass that no cloud provider
 // serves. If there is none, the control plane chooses the class.
-func (q *quarantine) defaultClass() bool {
-	return slices.ContainsFunc(q.classes, func(i int) bool {
-		o := q.objects[i]
-		return o.GetKind() == "IngressClass" &&
-			o.GetAnnotations()["ingressclass.kubernetes.io/is-default-class"] == "true" &&
-			!q.cloudClass(o.GetName())
+func defaultClass(d *draft) bool {
+	return slices.ContainsFunc(d.given.OfKind(index.IngressClass), func(class *index.Item) bool {
+		return class.Annotations["ingressclass.kubernetes.io/is-default-class"] == "true" && !cloudClass(d, class.ID.Name)
 	})
 }
 
-func (q *quarantine) classAt(group, kind, name string) (int, bool) {
-	for _, i := range q.classes {
-		if id := q.objects[i].ID(); name != "" && id.Group == group && id.Kind == kind && id.Name == name {
-			return i, true
+// classAt ignores the namespace, because kustomize can give one to a class.
+func classAt(d *draft, gk schema.GroupKind, name string) (int, bool) {
+	for _, class := range d.given.OfKind(gk) {
+		if name != "" && class.ID.Name == name {
+			return class.At, true
 		}
 	}
 	return 0, false
 }
 
 // gateway assigns a Gateway to the class unserved if a cloud provider would serve it.
-func gateway(q *quarantine, i int) {
-	uncloud(q, i)
-	if q.cloudGateway(nested.String(q.objects[i].Object, "spec", "gatewayClassName")) && q.set(i, unserved, "spec", "gatewayClassName") {
-		q.record(i, "LoadBalancer", "gets a class without a controller", cloudWhy)
+func gateway(d *draft, i int) {
+	uncloud(d, i)
+	if cloudGateway(d, nested.String(d.objects[i].Object, "spec", "gatewayClassName")) && d.set(i, unserved, "spec", "gatewayClassName") {
+		d.record(i, "LoadBalancer", "gets a class without a controller", cloudWhy)
 	}
 }
 
 // cloudGateway reports whether a cloud provider serves a Gateway class.
-func (q *quarantine) cloudGateway(class string) bool {
-	if at, ok := q.classAt("gateway.networking.k8s.io", "GatewayClass", class); ok {
-		return beginsWith(cloudControllers, nested.String(q.objects[at].Object, "spec", "controllerName"))
+func cloudGateway(d *draft, class string) bool {
+	if at, ok := classAt(d, schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "GatewayClass"}, class); ok {
+		return beginsWith(cloudControllers, nested.String(d.objects[at].Object, "spec", "controllerName"))
 	}
 	return beginsWith(cloudGateways, class)
 }
 
 // routes ignores the health of routes whose Gateway has the class unserved, because they are
 // never accepted.
-func (q *quarantine) routes() {
-	for i, o := range q.objects {
+func routes(d *draft) {
+	for i, o := range d.objects {
 		id := o.ID()
-		if q.gone[i] || id.Group != "gateway.networking.k8s.io" || !strings.HasSuffix(id.Kind, "Route") {
+		if d.gone[i] || id.Group != "gateway.networking.k8s.io" || !strings.HasSuffix(id.Kind, "Route") {
 			continue
 		}
 		for _, parent := range nested.Maps(o.Object, "spec", "parentRefs") {
@@ -121,9 +122,9 @@ func (q *quarantine) routes() {
 				Namespace: cmp.Or(nested.String(parent, "namespace"), id.Namespace),
 				Name:      nested.String(parent, "name"),
 			}
-			if at, ok := q.index[gateway]; ok && nested.String(q.objects[at].Object, "spec", "gatewayClassName") == unserved {
-				q.rules(i).HealthIgnored = true
-				q.record(i, "LoadBalancer", "is not checked for health", gateway.String()+" has no controller")
+			if at, ok := d.given.Position(gateway); ok && nested.String(d.objects[at].Object, "spec", "gatewayClassName") == unserved {
+				d.rules(i).HealthIgnored = true
+				d.record(i, "LoadBalancer", "is not checked for health", gateway.String()+" has no controller")
 				break
 			}
 		}

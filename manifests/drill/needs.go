@@ -18,19 +18,19 @@ import (
 const NodesRule = "Nodes"
 
 // withoutNodePools lets pods run on any node if they ask for node labels that the drill does not have.
-func (q *quarantine) withoutNodePools() {
-	missing, why := q.missingLabels()
+func (t *triage) withoutNodePools() {
+	missing, why := t.missingLabels()
 	if missing == nil {
 		return
 	}
-	for _, w := range q.pods {
-		if w.treatment == stopped || w.id.Kind == "DaemonSet" || q.o.Keeps(w.id) && !q.o.OtherNodes {
+	for _, w := range t.pods {
+		if w.treatment == stopped || w.id.Kind == "DaemonSet" || t.o.Keeps(w.id) && !t.o.OtherNodes {
 			continue
 		}
-		q.edit(w.at)
-		w.pod = workloadOf(q.objects[w.at], w.at).pod
+		t.edit(w.at)
+		w.pod = workloadOf(t.objects[w.at], w.at).pod
 		if removed := unselect(w.pod, missing); len(removed) > 0 {
-			q.record(w.at, NodesRule, "does not require the node label "+strings.Join(removed, ", "), why)
+			t.record(w.at, NodesRule, "does not require the node label "+strings.Join(removed, ", "), why)
 		}
 	}
 }
@@ -39,26 +39,26 @@ func (q *quarantine) withoutNodePools() {
 const StorageClassRule = "StorageClass"
 
 // withoutStorageClasses gives claims the default class of other nodes, if theirs is not in the manifests.
-func (q *quarantine) withoutStorageClasses() {
-	if !q.o.OtherNodes {
+func withoutStorageClasses(d *draft) {
+	if !d.o.OtherNodes {
 		return
 	}
 	defined := map[string]bool{"": true}
-	for _, o := range q.objects {
+	for _, o := range d.objects {
 		if o.GetKind() == "StorageClass" {
 			defined[o.GetName()] = true
 		} else if o.GetKind() == "PersistentVolume" {
 			defined[nested.String(o.Object, "spec", "storageClassName")] = true
 		}
 	}
-	for i, o := range q.objects {
-		if q.gone[i] || o.GetKind() != "PersistentVolumeClaim" && o.GetKind() != "StatefulSet" {
+	for i, o := range d.objects {
+		if d.gone[i] || o.GetKind() != "PersistentVolumeClaim" && o.GetKind() != "StatefulSet" {
 			continue
 		}
-		for _, claim := range append(nested.Maps(q.edit(i), "spec", "volumeClaimTemplates"), q.edit(i)) {
+		for _, claim := range append(nested.Maps(d.edit(i), "spec", "volumeClaimTemplates"), d.edit(i)) {
 			if class := nested.String(claim, "spec", "storageClassName"); !defined[class] {
 				delete(nested.Map(claim, "spec"), "storageClassName")
-				q.record(i, StorageClassRule, "uses the default StorageClass in place of "+class, "the sandbox does not have that one")
+				d.record(i, StorageClassRule, "uses the default StorageClass in place of "+class, "the sandbox does not have that one")
 			}
 		}
 	}
@@ -66,16 +66,16 @@ func (q *quarantine) withoutStorageClasses() {
 
 // missingLabels returns a test for the node labels that the drill does not have, and the reason.
 // The test is nil if it has them all.
-func (q *quarantine) missingLabels() (missing func(key string) bool, why string) {
-	if q.o.OtherNodes {
+func (t *triage) missingLabels() (missing func(key string) bool, why string) {
+	if t.o.OtherNodes {
 		notPlatform := func(key string) bool { return key != corev1.LabelOSStable && key != corev1.LabelArchStable }
 		return notPlatform, "the sandbox has other nodes than the cluster"
 	}
-	if q.stoppedControllers["Karpenter"] == nil {
+	if t.stoppedControllers["Karpenter"] == nil {
 		return nil, ""
 	}
 	labels := map[string]any{}
-	for _, o := range q.objects {
+	for _, o := range t.objects {
 		if o.ID().Group == "karpenter.sh" {
 			maps.Copy(labels, nested.Map(o.Object, "spec", "template", "metadata", "labels"))
 		}
@@ -107,11 +107,11 @@ func unselect(pod map[string]any, matches func(key string) bool) []string {
 
 // withoutRestores gives empty volumes to the claims that VolSync would fill, unless the plan keeps the
 // ReplicationDestination.
-func (q *quarantine) withoutRestores() {
+func withoutRestores(d *draft) {
 	const group = "volsync.backube"
 	const why = "a drill cannot reach the backup; " +
 		"to restore it, keep the ReplicationDestination in spec.drill.overrides and add the store to spec.drill.egress"
-	for i, o := range q.objects {
+	for i, o := range d.objects {
 		ref := nested.Map(o.Object, "spec", "dataSourceRef")
 		from := manifests.ID{
 			Group:     nested.String(ref, "apiGroup"),
@@ -119,41 +119,41 @@ func (q *quarantine) withoutRestores() {
 			Namespace: o.GetNamespace(),
 			Name:      nested.String(ref, "name"),
 		}
-		if from.Group != group || !q.mine(i) || q.o.Keeps(from) {
+		if from.Group != group || !d.mine(i) || d.o.Keeps(from) {
 			continue
 		}
-		q.drop(i, "spec", "dataSourceRef")
-		q.drop(i, "spec", "dataSource")
-		q.record(i, "Storage", "gets an empty volume", why)
-		if at, exists := q.index[from]; exists && q.mine(at) && q.set(at, true, "spec", "paused") {
-			q.rules(at).HealthIgnored = true
-			q.record(at, "Storage", "is paused", "its claim gets an empty volume")
+		d.drop(i, "spec", "dataSourceRef")
+		d.drop(i, "spec", "dataSource")
+		d.record(i, "Storage", "gets an empty volume", why)
+		if at, exists := d.given.Position(from); exists && d.mine(at) && d.set(at, true, "spec", "paused") {
+			d.rules(at).HealthIgnored = true
+			d.record(at, "Storage", "is paused", "its claim gets an empty volume")
 		}
 	}
 }
 
 // withoutFlux records the units that are left to Flux, which is suspended, and omits the objects whose
 // CRDs they install.
-func (q *quarantine) withoutFlux(units []manifests.Unit) {
+func withoutFlux(d *draft, units []manifests.Unit) {
 	untested := map[manifests.ID]bool{}
 	for _, u := range units {
-		if i, exists := q.index[u.Definition]; exists && u.Delegated() && !q.o.Keeps(u.Definition) {
+		if i, exists := d.given.Position(u.Definition); exists && u.Delegated() && !d.o.Keeps(u.Definition) {
 			untested[u.Definition] = true
-			q.record(i, "GitOps", "is not tested",
+			d.record(i, "GitOps", "is not tested",
 				"only Flux can render it; to test it, add "+u.Input.String()+" to spec.bootstrapSecrets of the plan")
 		}
 	}
 	if len(untested) == 0 {
 		return
 	}
-	all := made.Of(q.objects, units)
-	for i, o := range q.objects {
+	all := made.Of(d.objects, units)
+	for i, o := range d.objects {
 		gk := o.ID().GroupKind()
-		_, defined := q.defined[gk]
+		defined := d.given.HasCRD(gk)
 		by, _ := all.Installer(gk.Group)
 		installerUntested := untested[by] || by.Kind == "FluxInstance" && untested[o.ID()]
-		if installerUntested && !defined && builtin.Lookup(gk) == nil && q.mine(i) {
-			q.omit(i, "GitOps", by.String()+" installs its CRD and is suspended")
+		if installerUntested && !defined && builtin.Lookup(gk) == nil && d.mine(i) {
+			d.omit(i, "GitOps", by.String()+" installs its CRD and is suspended")
 		}
 	}
 }

@@ -24,15 +24,15 @@ var outlets = []struct{ field, rule, why string }{
 }
 
 // monitoringConfig removes the outlets of all components and keeps the other settings, such as storage.
-func monitoringConfig(q *quarantine, i int) {
-	if id := q.objects[i].ID(); monitoringConfigs[id.Namespace] != id.Name {
+func monitoringConfig(d *draft, i int) {
+	if id := d.objects[i].ID(); monitoringConfigs[id.Namespace] != id.Name {
 		return
 	}
 	const key = "config.yaml"
 	const unreadable = "Refloat cannot read its " + key + ", which could send metrics and alerts"
 	var config map[string]any
-	if yaml.Unmarshal([]byte(nested.String(q.objects[i].Object, "data", key)), &config) != nil {
-		q.omit(i, "Metrics", unreadable)
+	if yaml.Unmarshal([]byte(nested.String(d.objects[i].Object, "data", key)), &config) != nil {
+		d.omit(i, "Metrics", unreadable)
 		return
 	}
 	changed := false
@@ -43,7 +43,7 @@ func monitoringConfig(q *quarantine, i int) {
 			maps.DeleteFunc(settings, func(field string, _ any) bool { return strings.EqualFold(field, o.field) }) // as encoding/json reads it
 			if len(settings) < before {
 				changed = true
-				q.record(i, o.rule, "loses "+component+"."+o.field, o.why)
+				d.record(i, o.rule, "loses "+component+"."+o.field, o.why)
 			}
 		}
 	}
@@ -52,8 +52,8 @@ func monitoringConfig(q *quarantine, i int) {
 	}
 	text, err := yaml.Marshal(config)
 	if err != nil {
-		q.omit(i, "Metrics", unreadable)
+		d.omit(i, "Metrics", unreadable)
 		return
 	}
-	q.set(i, string(text), "data", key)
+	d.set(i, string(text), "data", key)
 }

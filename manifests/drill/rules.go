@@ -17,32 +17,32 @@ var loadBalancerFields = []string{
 
 // service changes the type LoadBalancer to ClusterIP. NodePorts stay, because they only open
 // ports on the temporary nodes.
-func service(q *quarantine, i int) {
-	uncloud(q, i)
-	if q.drop(i, "spec", "externalIPs") {
-		q.record(i, "LoadBalancer", "loses spec.externalIPs", "these addresses belong to the real cluster")
+func service(d *draft, i int) {
+	uncloud(d, i)
+	if d.drop(i, "spec", "externalIPs") {
+		d.record(i, "LoadBalancer", "loses spec.externalIPs", "these addresses belong to the real cluster")
 	}
-	if nested.String(q.objects[i].Object, "spec", "type") != "LoadBalancer" {
+	if nested.String(d.objects[i].Object, "spec", "type") != "LoadBalancer" {
 		return
 	}
-	q.set(i, "ClusterIP", "spec", "type")
+	d.set(i, "ClusterIP", "spec", "type")
 	for _, field := range loadBalancerFields {
-		q.drop(i, "spec", field)
+		d.drop(i, "spec", field)
 	}
-	for _, port := range nested.Maps(q.edit(i), "spec", "ports") {
+	for _, port := range nested.Maps(d.edit(i), "spec", "ports") {
 		delete(port, "nodePort")
 	}
-	q.record(i, "LoadBalancer", "is of type ClusterIP instead of LoadBalancer",
+	d.record(i, "LoadBalancer", "is of type ClusterIP instead of LoadBalancer",
 		"a load balancer costs money and could take the address of the real one")
 }
 
 // networkPolicy removes egress rules that allow connections outside of the cluster. A single
 // policy that allows them would override the policies of the drill.
-func networkPolicy(q *quarantine, i int) {
-	if q.o.OpenEgress {
+func networkPolicy(d *draft, i int) {
+	if d.o.OpenEgress {
 		return
 	}
-	rules, _, _ := unstructured.NestedSlice(q.objects[i].Object, "spec", "egress")
+	rules, _, _ := unstructured.NestedSlice(d.objects[i].Object, "spec", "egress")
 	var kept []any
 	for _, r := range rules {
 		if rule, _ := r.(map[string]any); inside(rule) {
@@ -54,11 +54,11 @@ func networkPolicy(q *quarantine, i int) {
 	}
 	// If policyTypes is missing, the API server derives it from the egress rules.
 	if len(kept) == 0 {
-		q.drop(i, "spec", "egress")
+		d.drop(i, "spec", "egress")
 	} else {
-		q.set(i, kept, "spec", "egress")
+		d.set(i, kept, "spec", "egress")
 	}
-	q.record(i, "Egress", "allows no connections outside the cluster", "it would override the drill's own policies")
+	d.record(i, "Egress", "allows no connections outside the cluster", "it would override the drill's own policies")
 }
 
 // inside reports whether an egress rule only allows connections to pods.

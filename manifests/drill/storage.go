@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -63,64 +62,60 @@ func ofOutside(volume map[string]any) string {
 	return ""
 }
 
-// lost contains the omitted volumes, the omitted storage classes, and the classes of the
-// omitted volumes.
-type lost struct{ volumes, classes map[string]bool }
+// storage keeps a drill away from existing volumes.
+type storage struct {
+	*draft
+	// volumes are omitted. classes are omitted, or are those of omitted volumes.
+	volumes, classes map[string]bool
+}
 
-// storage omits existing volumes. Claims for them get empty volumes.
-func (q *quarantine) storage() {
-	left := q.realStorage()
-	for i, o := range q.objects {
-		if o.ID().GroupKind() == (schema.GroupKind{Kind: "PersistentVolumeClaim"}) && q.mine(i) && q.freed(nested.Map(q.edit(i), "spec"), left) {
-			q.record(i, "Storage", "gets an empty volume", "the volume that it names is omitted")
+// withoutRealStorage omits existing volumes. Claims for them get empty volumes.
+func withoutRealStorage(d *draft, pods []*workload) {
+	s := &storage{d, map[string]bool{}, map[string]bool{}}
+	s.realStorage()
+	for i, o := range s.objects {
+		if o.ID().GroupKind() == index.Claim && s.mine(i) && s.freed(nested.Map(s.edit(i), "spec")) {
+			s.record(i, "Storage", "gets an empty volume", "the volume that it names is omitted")
 		}
 	}
-	for _, w := range q.pods {
-		if w.treatment != allowed && !q.gone[w.at] {
-			q.mounts(w, left)
+	for _, w := range pods {
+		if w.treatment != allowed && !s.gone[w.at] {
+			s.mounts(w)
 		}
 	}
 }
 
 // realStorage omits volumes and storage classes that refer to existing storage.
-func (q *quarantine) realStorage() lost {
-	left := lost{volumes: map[string]bool{}, classes: map[string]bool{}}
-	for i, o := range q.objects {
+func (s *storage) realStorage() {
+	for i, o := range s.objects {
 		switch o.ID().GroupKind() {
-		case schema.GroupKind{Kind: "PersistentVolume"}:
-			if kind := ofOutside(nested.Map(o.Object, "spec")); kind != "" && q.mine(i) {
-				left.volumes[o.GetName()] = true
-				left.classes[nested.String(o.Object, "spec", "storageClassName")] = true
-				q.omit(i, "Storage", realData)
+		case index.Volume:
+			if kind := ofOutside(nested.Map(o.Object, "spec")); kind != "" && s.mine(i) {
+				s.volumes[o.GetName()] = true
+				s.classes[nested.String(o.Object, "spec", "storageClassName")] = true
+				s.omit(i, "Storage", realData)
 			}
-		case schema.GroupKind{Group: "storage.k8s.io", Kind: "StorageClass"}:
-			if at := fixedAt(o.Object); at != "" && q.mine(i) {
-				left.classes[o.GetName()] = true
-				q.omit(i, "Storage", "its parameter "+at+" names existing storage: "+realData)
+		case index.StorageClass:
+			if at := fixedAt(o.Object); at != "" && s.mine(i) {
+				s.classes[o.GetName()] = true
+				s.omit(i, "Storage", "its parameter "+at+" names existing storage: "+realData)
 			}
 		}
 	}
-	return left
-}
-
-// mine reports whether the rules apply to an object. They do not if the plan has a setting for
-// it.
-func (q *quarantine) mine(i int) bool {
-	return !q.gone[i] && q.o.OverrideOf(q.objects[i].ID()) == nil
 }
 
 // freed removes the reference to an omitted volume or class from a claim. It reports whether
 // there was one.
-func (q *quarantine) freed(claim map[string]any, left lost) bool {
+func (s *storage) freed(claim map[string]any) bool {
 	class, hasClass := claim["storageClassName"].(string)
-	named := left.volumes[nested.String(claim, "volumeName")]
-	byClass := hasClass && left.classes[class] && !q.provisions(class)
+	named := s.volumes[nested.String(claim, "volumeName")]
+	byClass := hasClass && s.classes[class] && !s.provisions(class)
 	if !named && !byClass {
 		return false
 	}
 	delete(claim, "volumeName")
 	delete(claim, "selector")
-	if hasClass && !q.provisions(class) {
+	if hasClass && !s.provisions(class) {
 		delete(claim, "storageClassName")
 	}
 	return true
@@ -128,20 +123,20 @@ func (q *quarantine) freed(claim map[string]any, left lost) bool {
 
 // provisions reports whether a storage class creates volumes. This is assumed for classes that
 // are not in the manifests, because the cluster can provide them.
-func (q *quarantine) provisions(class string) bool {
+func (s *storage) provisions(class string) bool {
 	if class == "" {
 		return false
 	}
-	for i, o := range q.objects {
+	for i, o := range s.objects {
 		if id := o.ID(); id.Kind == "StorageClass" && id.Name == class {
-			return !q.gone[i] && nested.String(o.Object, "provisioner") != "kubernetes.io/no-provisioner"
+			return !s.gone[i] && nested.String(o.Object, "provisioner") != "kubernetes.io/no-provisioner"
 		}
 	}
 	return true
 }
 
 // mounts replaces external volumes in the pods and claims of a workload.
-func (q *quarantine) mounts(w *workload, left lost) {
+func (s *storage) mounts(w *workload) {
 	var kinds []string
 	for _, v := range nested.Maps(w.pod, "volumes") {
 		if kind := inPod(v); kind != "" {
@@ -149,33 +144,33 @@ func (q *quarantine) mounts(w *workload, left lost) {
 		}
 	}
 	if len(kinds) > 0 {
-		q.edit(w.at)
-		w.pod = workloadOf(q.objects[w.at], w.at).pod
+		s.edit(w.at)
+		w.pod = workloadOf(s.objects[w.at], w.at).pod
 		for _, v := range nested.Maps(w.pod, "volumes") {
 			if kind := inPod(v); kind != "" {
 				delete(v, kind)
 				v["emptyDir"] = map[string]any{}
 			}
 		}
-		q.record(w.at, "Storage", "mounts an empty volume instead of "+kinds[0], realData)
+		s.record(w.at, "Storage", "mounts an empty volume instead of "+kinds[0], realData)
 	}
-	q.claims(w, left)
+	s.claims(w)
 }
 
 // claims handles the claim templates of a workload.
-func (q *quarantine) claims(w *workload, left lost) {
-	if len(left.classes) == 0 {
+func (s *storage) claims(w *workload) {
+	if len(s.classes) == 0 {
 		return
 	}
-	claims := nested.Maps(q.edit(w.at), "spec", "volumeClaimTemplates")
-	for _, v := range nested.Maps(workloadOf(q.objects[w.at], w.at).pod, "volumes") {
+	claims := nested.Maps(s.edit(w.at), "spec", "volumeClaimTemplates")
+	for _, v := range nested.Maps(workloadOf(s.objects[w.at], w.at).pod, "volumes") {
 		claims = append(claims, nested.Map(v, "ephemeral", "volumeClaimTemplate"))
 	}
 	freed := false
 	for _, claim := range claims {
-		freed = q.freed(nested.Map(claim, "spec"), left) || freed
+		freed = s.freed(nested.Map(claim, "spec")) || freed
 	}
 	if freed {
-		q.record(w.at, "Storage", "gets empty volumes", "the volumes that it claims are omitted")
+		s.record(w.at, "Storage", "gets empty volumes", "the volumes that it claims are omitted")
 	}
 }

@@ -15,43 +15,43 @@ import (
 // repository is distrusted. Otherwise it stays, because no release would bring it back. SuspendGitOps changes nothing
 // else, and does not modify the given objects. The error is a *RefusedError.
 func SuspendGitOps(objects []manifests.Object, units []manifests.Unit, distrusted bool) (*Result, error) {
-	q := newQuarantine(objects, Options{})
+	d := newDraft(objects, Options{})
 	for i, o := range objects {
 		switch facts := kinds.Of(o.ID().GroupKind()); {
 		case facts.Suspend != nil:
-			q.suspendUntilRelease(i, facts.Suspend)
+			suspendUntilRelease(d, i, facts.Suspend)
 		case facts.Deploys == "" || facts.Release != nil:
 		case distrusted:
-			q.omit(i, "GitOps", facts.Deploys+", and cannot be suspended")
-			q.warnings = append(q.warnings, fmt.Sprintf("%s is omitted, because it cannot be suspended; apply it after the release", o.ID()))
+			d.omit(i, "GitOps", facts.Deploys+", and cannot be suspended")
+			d.warnings = append(d.warnings, fmt.Sprintf("%s is omitted, because it cannot be suspended; apply it after the release", o.ID()))
 		default:
-			q.warnings = append(q.warnings, fmt.Sprintf("%s cannot be suspended, so it still follows its source", o.ID()))
+			d.warnings = append(d.warnings, fmt.Sprintf("%s cannot be suspended, so it still follows its source", o.ID()))
 		}
 	}
-	if len(q.refusals) > 0 {
-		return nil, &RefusedError{Refusals: q.refusals}
+	if len(d.refusals) > 0 {
+		return nil, &RefusedError{Refusals: d.refusals}
 	}
-	q.withoutFlux(units)
+	withoutFlux(d, units)
 	for _, u := range units {
 		if u.Delegated() {
-			q.warnings = append(q.warnings, "the objects of "+u.Name+" are missing until the release, because only Flux can render them")
+			d.warnings = append(d.warnings, "the objects of "+u.Name+" are missing until the release, because only Flux can render them")
 		}
 	}
-	return q.result(q.unitsOf(units, false), nil), nil
+	return d.result(d.unitsOf(units, false), nil), nil
 }
 
-func (q *quarantine) suspendUntilRelease(i int, fields map[string]any) {
-	undo, err := json.Marshal(valuesOf(q.objects[i].Object, fields))
+func suspendUntilRelease(d *draft, i int, fields map[string]any) {
+	undo, err := json.Marshal(valuesOf(d.objects[i].Object, fields))
 	changed := false
 	if err == nil {
-		changed, err = q.merge(i, fields)
+		changed, err = d.merge(i, fields)
 	}
 	if err != nil {
-		q.refuse(i, fmt.Sprintf("cannot be suspended (%v)", err), "use an earlier recovery point")
+		d.refuse(i, fmt.Sprintf("cannot be suspended (%v)", err), "use an earlier recovery point")
 	} else if changed {
-		q.annotate(i, keys.AnnotationResume, string(undo))
-		q.rules(i).HealthIgnored = true
-		q.record(i, "GitOps", "is suspended", "it would deploy the latest commit")
+		d.annotate(i, keys.AnnotationResume, string(undo))
+		d.rules(i).HealthIgnored = true
+		d.record(i, "GitOps", "is suspended", "it would deploy the latest commit")
 	}
 }
 
@@ -72,15 +72,15 @@ func valuesOf(object, fields map[string]any) map[string]any {
 // nil if that is nothing.
 func SuspendPatch(u *unstructured.Unstructured) ([]byte, error) {
 	fields := kinds.Of(u.GroupVersionKind().GroupKind()).Suspend
-	q := newQuarantine([]manifests.Object{{Unstructured: u}}, Options{})
-	q.suspendUntilRelease(0, fields)
-	if len(q.refusals) > 0 {
-		return nil, &RefusedError{Refusals: q.refusals}
+	d := newDraft([]manifests.Object{{Unstructured: u}}, Options{})
+	suspendUntilRelease(d, 0, fields)
+	if len(d.refusals) > 0 {
+		return nil, &RefusedError{Refusals: d.refusals}
 	}
-	if len(q.changes[0]) == 0 {
+	if len(d.changes[0]) == 0 {
 		return nil, nil
 	}
-	suspended := q.objects[0]
+	suspended := d.objects[0]
 	return withResume(valuesOf(suspended.Object, fields), suspended.GetAnnotations()[keys.AnnotationResume])
 }
 

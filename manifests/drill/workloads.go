@@ -3,13 +3,18 @@ package drill
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
@@ -48,12 +53,42 @@ func (w *workload) account() manifests.ID {
 	return manifests.ID{Kind: "ServiceAccount", Namespace: w.id.Namespace, Name: workloads.ServiceAccount(w.pod)}
 }
 
-func (q *quarantine) workloads() {
-	for _, w := range q.pods {
+// triage decides how each workload runs in the drill, and knows afterwards which are stopped.
+type triage struct {
+	*draft
+	access *cloudAccess
+	pods   []*workload
+	// inNamespace contains the workloads of each namespace.
+	inNamespace map[string][]*workload
+	// scalers are objects that change the replicas of a workload.
+	scalers []int
+	// stoppedControllers contains the products with a stopped controller.
+	stoppedControllers map[string]*kinds.Controller
+}
+
+func newTriage(d *draft) *triage {
+	t := &triage{
+		draft: d, access: newCloudAccess(d),
+		inNamespace: map[string][]*workload{}, stoppedControllers: map[string]*kinds.Controller{},
+	}
+	for i, o := range d.objects {
+		if kind := o.GetKind(); kind == "HorizontalPodAutoscaler" || kind == "ScaledObject" {
+			t.scalers = append(t.scalers, i)
+		}
+		if w := workloadOf(o, i); w != nil {
+			t.pods = append(t.pods, w)
+			t.inNamespace[w.id.Namespace] = append(t.inNamespace[w.id.Namespace], w)
+		}
+	}
+	return t
+}
+
+func (t *triage) workloads() {
+	for _, w := range t.pods {
 		w.product = productOf(w)
-		if w.product != nil && w.product.InitializesNodes && q.o.MayInitialize != nil && q.o.OverrideOf(w.id) == nil {
-			if !q.o.MayInitialize(q.objects[w.at]) {
-				q.refuse(w.at, "could delete the routes of the real cluster, and nodes wait for it",
+		if w.product != nil && w.product.InitializesNodes && t.o.MayInitialize != nil && t.o.OverrideOf(w.id) == nil {
+			if !t.o.MayInitialize(t.objects[w.at]) {
+				t.refuse(w.at, "could delete the routes of the real cluster, and nodes wait for it",
 					"give it ${CLUSTER_NAME} or --configure-cloud-routes=false, or add "+entryFor(w.id, Keep)+
 						" with a reason to spec.drill.overrides of the plan")
 			}
@@ -63,7 +98,7 @@ func (q *quarantine) workloads() {
 				Why:   "nodes wait for it, and it leaves the real cluster alone",
 			}
 		}
-		q.judge(w)
+		t.judge(w)
 	}
 }
 
@@ -78,40 +113,40 @@ func productOf(w *workload) *kinds.Controller {
 	return nil
 }
 
-func (q *quarantine) judge(w *workload) {
-	switch o := q.o.OverrideOf(w.id); {
+func (t *triage) judge(w *workload) {
+	switch o := t.o.OverrideOf(w.id); {
 	case o == nil:
 	case o.Action == Keep:
 		w.treatment = allowed
-		if w.product != nil || q.credentials(w) != "" {
-			q.record(w.at, "Allowed", "runs unchanged", o.why())
+		if w.product != nil || t.access.credentials(w) != "" {
+			t.record(w.at, "Allowed", "runs unchanged", o.why())
 		}
 		return
 	default:
-		q.neutralize(w, o.Action, byPlan, o.why())
+		t.neutralize(w, o.Action, byPlan, o.why())
 		return
 	}
 	switch p := w.product; {
 	case w.id.Kind == "CronJob":
 		w.treatment = stopped
-		q.suspend(w, "CronJob", "scheduled jobs do not run in drills")
+		t.suspend(w, "CronJob", "scheduled jobs do not run in drills")
 	case peers(w) != "" && (p == nil || p.Drill != kinds.Stop):
-		q.refuse(w.at, "would exchange routes with real routers ("+peers(w)+")", "")
+		t.refuse(w.at, "would exchange routes with real routers ("+peers(w)+")", "")
 	case p == nil:
-		if why := q.credentials(w); why != "" {
-			q.refusals = append(q.refusals, Refusal{Object: w.id, Origin: q.objects[w.at].Origin, Why: why, Action: q.stops(w)})
+		if why := t.access.credentials(w); why != "" {
+			t.refusals = append(t.refusals, Refusal{Object: w.id, Origin: t.objects[w.at].Origin, Why: why, Action: t.stops(w)})
 		}
-	case p.Drill == kinds.Stop && slices.ContainsFunc(q.o.Restores, p.Handles.Match):
-		q.record(w.at, "Data", "runs", "it restores the data")
+	case p.Drill == kinds.Stop && slices.ContainsFunc(t.o.Restores, p.Handles.Match):
+		t.record(w.at, "Data", "runs", "it restores the data")
 	case p.Drill == kinds.Stop:
-		q.neutralize(w, ScaleToZero, "KnownController", fmt.Sprintf("%s: %s", p.Name, p.Why))
-		q.stoppedControllers[p.Name] = p
+		t.neutralize(w, ScaleToZero, "KnownController", fmt.Sprintf("%s: %s", p.Name, p.Why))
+		t.stoppedControllers[p.Name] = p
 	case p.Drill == kinds.RemoveCredentials:
 		w.treatment = disarmed
-		q.record(w.at, "KnownController", "runs without cloud credentials", fmt.Sprintf("%s: %s", p.Name, p.Why))
+		t.record(w.at, "KnownController", "runs without cloud credentials", fmt.Sprintf("%s: %s", p.Name, p.Why))
 	default:
 		w.treatment = serves
-		q.record(w.at, "KnownController", "runs unchanged", fmt.Sprintf("%s: %s", p.Name, p.Why))
+		t.record(w.at, "KnownController", "runs unchanged", fmt.Sprintf("%s: %s", p.Name, p.Why))
 	}
 }
 
@@ -129,84 +164,252 @@ func peers(w *workload) string {
 }
 
 // stops returns the action that stops a workload of this kind.
-func (q *quarantine) stops(w *workload) Action {
+func (t *triage) stops(w *workload) Action {
 	_, known := workloads.Path(w.id.GroupKind())
-	if known || nested.Map(q.objects[w.at].Object, "spec")["replicas"] != nil {
+	if known || nested.Map(t.objects[w.at].Object, "spec")["replicas"] != nil {
 		return ScaleToZero
 	}
 	return Omit
 }
 
 // neutralize stops a workload in a way that its kind supports.
-func (q *quarantine) neutralize(w *workload, action Action, rule, why string) {
+func (t *triage) neutralize(w *workload, action Action, rule, why string) {
 	w.treatment = stopped
 	if w.product != nil && w.product.Drill == kinds.Stop {
-		q.stoppedControllers[w.product.Name] = w.product
+		t.stoppedControllers[w.product.Name] = w.product
 	}
 	_, known := workloads.Path(w.id.GroupKind())
 	switch {
 	case action == Omit:
-		q.omit(w.at, rule, why)
+		t.omit(w.at, rule, why)
 	case w.id.Group == "batch" || action == Suspend && !known:
-		q.suspend(w, rule, why)
+		t.suspend(w, rule, why)
 	case action == Suspend:
-		q.refuse(w.at, "has no spec.suspend, so it does not support action: Suspend in spec.drill.overrides of the plan",
+		t.refuse(w.at, "has no spec.suspend, so it does not support action: Suspend in spec.drill.overrides of the plan",
 			"use action: ScaleToZero or Omit")
-	case known || nested.Map(q.objects[w.at].Object, "spec")["replicas"] != nil:
-		q.scaleToZero(w, rule, why)
+	case known || nested.Map(t.objects[w.at].Object, "spec")["replicas"] != nil:
+		t.scaleToZero(w, rule, why)
 	case rule == byPlan:
-		q.refuse(w.at, "has no spec.replicas, so it does not support action: ScaleToZero in spec.drill.overrides of the plan",
+		t.refuse(w.at, "has no spec.replicas, so it does not support action: ScaleToZero in spec.drill.overrides of the plan",
 			"use action: Omit, or Suspend if its kind has spec.suspend")
 	default:
-		q.omit(w.at, rule, why)
+		t.omit(w.at, rule, why)
 	}
 }
 
 // byPlan is the rule name for objects that spec.drill.overrides disables.
 const byPlan = "Neutralized"
 
-func (q *quarantine) refuse(i int, why, instead string) {
-	o := q.objects[i]
-	q.refusals = append(q.refusals, Refusal{Object: o.ID(), Origin: o.Origin, Why: why, Instead: instead})
-}
-
 // scaleToZero stops a workload. A DaemonSet gets a node selector that matches no node. Pods and
 // Jobs are omitted, because the run would wait for them in vain.
-func (q *quarantine) scaleToZero(w *workload, rule, why string) {
+func (t *triage) scaleToZero(w *workload, rule, why string) {
 	switch w.id.Kind {
 	case "Pod", "Job":
-		q.omit(w.at, rule, why)
+		t.omit(w.at, rule, why)
 	case "DaemonSet":
-		q.set(w.at, "nowhere", "spec", "template", "spec", "nodeSelector", keys.LabelDrill)
-		q.record(w.at, rule, "runs on no node", why)
+		t.set(w.at, "nowhere", "spec", "template", "spec", "nodeSelector", keys.LabelDrill)
+		t.record(w.at, rule, "runs on no node", why)
 	default:
-		q.set(w.at, int64(0), "spec", "replicas")
-		q.record(w.at, rule, "has 0 replicas", why)
-		q.heldDown(w)
+		t.set(w.at, int64(0), "spec", "replicas")
+		t.record(w.at, rule, "has 0 replicas", why)
+		t.heldDown(w)
 	}
 }
 
 // suspend sets spec.suspend, which CronJobs and many custom kinds have. A Job is omitted,
 // because the run would wait for it forever.
-func (q *quarantine) suspend(w *workload, rule, why string) {
+func (t *triage) suspend(w *workload, rule, why string) {
 	if w.id.Kind == "Job" && w.id.Group == "batch" {
-		q.omit(w.at, rule, why)
+		t.omit(w.at, rule, why)
 		return
 	}
-	if q.set(w.at, true, "spec", "suspend") {
-		q.record(w.at, rule, "is suspended", why)
+	if t.set(w.at, true, "spec", "suspend") {
+		t.record(w.at, rule, "is suspended", why)
 	}
 }
 
 // heldDown omits autoscalers that would scale a stopped workload up again.
-func (q *quarantine) heldDown(w *workload) {
-	for _, i := range q.scalers {
-		o := q.objects[i]
+func (t *triage) heldDown(w *workload) {
+	for _, i := range t.scalers {
+		o := t.objects[i]
 		if o.GetNamespace() != w.id.Namespace || nested.String(o.Object, "spec", "scaleTargetRef", "name") != w.id.Name {
 			continue
 		}
 		if kind := cmp.Or(nested.String(o.Object, "spec", "scaleTargetRef", "kind"), "Deployment"); kind == w.id.Kind {
-			q.omit(i, "KnownController", fmt.Sprintf("it would scale %s, which is stopped", w.id))
+			t.omit(i, "KnownController", fmt.Sprintf("it would scale %s, which is stopped", w.id))
+		}
+	}
+}
+
+// treatment is what happens to a workload in the drill. With the zero value, it runs unchanged.
+type treatment int
+
+const (
+	// allowed: runs unchanged, because the plan keeps it.
+	allowed treatment = iota + 1
+	// serves: runs unchanged, because the cluster needs it.
+	serves
+	// disarmed: runs without credentials.
+	disarmed
+	// stopped: has no pods.
+	stopped
+)
+
+// disarm removes credentials from the environment of a workload's containers.
+func (t *triage) disarm(w *workload) {
+	t.edit(w.at)
+	pod := workloadOf(t.objects[w.at], w.at).pod
+	for _, c := range workloads.Containers(pod) {
+		all, _ := c["env"].([]any)
+		kept := slices.DeleteFunc(slices.Clone(all), func(e any) bool {
+			entry, _ := e.(map[string]any)
+			return isCredentialName(nested.String(entry, "name"))
+		})
+		if len(kept) < len(all) {
+			c["env"] = kept
+		}
+	}
+}
+
+// accounts removes cloud identities from ServiceAccounts, unless a workload that the plan
+// allows or the cluster needs uses them. This includes unused ServiceAccounts, because an
+// operator can assign them to new pods.
+func (t *triage) accounts() {
+	needed := map[manifests.ID]bool{}
+	for _, w := range t.pods {
+		if w.treatment == disarmed {
+			t.disarm(w)
+		}
+		if w.treatment == allowed || w.treatment == serves {
+			needed[w.account()] = true
+		}
+	}
+	for i, o := range t.objects {
+		id := o.ID()
+		if id.Kind != "ServiceAccount" || id.Group != "" || needed[id] || t.o.Keeps(id) {
+			continue
+		}
+		for _, key := range identities {
+			if t.drop(i, "metadata", "annotations", key) || t.drop(i, "metadata", "labels", key) {
+				t.record(i, "CloudIdentity", "loses "+key, "no workload in the drill needs it")
+			}
+		}
+	}
+}
+
+// armed returns why a drill must not have a custom resource from which an operator can create pods:
+// they would have credentials or real data. It returns an empty string if they have neither, or if
+// the operator is stopped. An object of a kind without a drill rule must not have access to a store either.
+func (t *triage) armed(i int, unknown bool) string {
+	o := t.objects[i]
+	gk := o.ID().GroupKind()
+	if builtin.Lookup(gk) != nil || workloadOf(o, i) != nil {
+		return ""
+	}
+	for _, p := range t.stoppedControllers {
+		if p.Handles.Match(gk) {
+			return ""
+		}
+	}
+	if name := armedIn(o.Object); name != "" {
+		return "has cloud credentials in " + name + " for its pods"
+	}
+	if field := storeOf(nested.Map(o.Object, "spec")); unknown && field != "" {
+		return "could write to the store in " + field + " with its credentials"
+	}
+	for _, template := range workloads.Templates(o.Unstructured) {
+		w := &workload{
+			at:          i,
+			id:          o.ID(),
+			podLabels:   nested.StringMap(template, "metadata", "labels"),
+			annotations: nested.StringMap(template, "metadata", "annotations"),
+			pod:         nested.Map(template, "spec"),
+		}
+		if why := t.access.credentials(w); why != "" {
+			return why
+		}
+		for _, v := range nested.Maps(w.pod, "volumes") {
+			if kind := inPod(v); kind != "" {
+				return "mounts real data in volume " + nested.String(v, "name") + " (" + kind + ")"
+			}
+		}
+	}
+	return ""
+}
+
+// deadServices returns the Services whose pods all belong to stopped workloads. The value is
+// one of these workloads.
+func (t *triage) deadServices() map[manifests.ID]string {
+	dead := map[manifests.ID]string{}
+	for _, o := range t.objects {
+		id := o.ID()
+		selector := nested.StringMap(o.Object, "spec", "selector")
+		if id.Kind != "Service" || id.Group != "" || len(selector) == 0 {
+			continue
+		}
+		by, alive := "", false
+		for _, w := range t.inNamespace[id.Namespace] {
+			switch {
+			case w.id.Kind == "CronJob" || w.id.Kind == "Job" || !labels.ValidatedSetSelector(selector).Matches(labels.Set(w.podLabels)):
+			case w.treatment == stopped:
+				by = w.id.String()
+			default:
+				alive = true
+			}
+		}
+		if by != "" && !alive {
+			dead[id] = by
+		}
+	}
+	return dead
+}
+
+// unanswered handles the objects of stopped controllers. It omits objects whose kind the
+// controller would define. It ignores the health of the others.
+func (t *triage) unanswered() {
+	names := slices.Sorted(maps.Keys(t.stoppedControllers))
+	// made has the controller that would create the CRD of a kind from another object, as Crossplane does.
+	made := map[schema.GroupKind]string{}
+	for _, o := range t.objects {
+		for _, kind := range kinds.DefinedBy(o.Unstructured) {
+			for _, name := range names {
+				if t.stoppedControllers[name].Handles.Match(o.ID().GroupKind()) {
+					made[kind.GroupKind] = name
+				}
+			}
+		}
+	}
+	for i, o := range t.objects {
+		gk := o.ID().GroupKind()
+		// No override keeps it, because the rules of the drill would not reach the objects that it creates.
+		if kinds.Of(gk).Restore != nil && !t.gone[i] {
+			t.omit(i, "Data", "it would create objects that the drill cannot make harmless")
+			t.warnings = append(t.warnings, fmt.Sprintf("the drill does not test the data of %s; "+
+				"let the run restore it, with spec.data in the plan", o.ID()))
+		}
+		if t.gone[i] || t.o.Keeps(o.ID()) {
+			continue
+		}
+		if name := made[gk]; name != "" {
+			t.omit(i, "KnownController", name+" defines its kind and is stopped")
+			continue
+		}
+		for _, name := range names {
+			t.unansweredBy(i, gk, name)
+		}
+	}
+}
+
+func (t *triage) unansweredBy(i int, gk schema.GroupKind, name string) {
+	defined := t.given.HasCRD(gk)
+	switch {
+	case !t.stoppedControllers[name].Handles.Match(gk) || t.gone[i]:
+	case !defined:
+		t.omit(i, "KnownController", name+" defines its kind and is stopped")
+	default:
+		if r := t.objects[i].Rules; r == nil || !r.HealthIgnored {
+			t.rules(i).HealthIgnored = true
+			t.record(i, "KnownController", "is not checked for health", "its controller is stopped: "+name)
 		}
 	}
 }

@@ -20,21 +20,6 @@ var (
 	sopsCode = regexp.MustCompile(`(\b|sops_)mac\\?"?\s*[:=]\s*\\?["']?ENC\[AES256_GCM,`)
 )
 
-// decrypted returns an error for objects that are still encrypted. Callers without keys get one only
-// for values that no key would decrypt.
-func (d *driver) decrypted(objects []manifests.Object) error {
-	if d.options.Mode == Sandbox { // for the objects of Kustomizations that leave the keys to their controller
-		for _, o := range objects {
-			_, _ = placeholders{}.Object(o.Unstructured)
-		}
-	}
-	if d.options.Mode.keyless() {
-		return d.tolerated(undecryptable(objects))
-	}
-	d.warn(encryptedFiles(objects)...)
-	return withKeysOf(d.options.BootstrapSecrets).opened(objects)
-}
-
 // ciphertext is a string of an object that has encrypted values in it.
 type ciphertext struct {
 	field  string

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/envsubst"
@@ -22,7 +21,7 @@ import (
 func (d *driver) delegate(ctx context.Context) error {
 	made := generated.Of(d.state.all(), nil)
 	for id, a := range d.attempt {
-		t, byFlux := d.tool(id.GroupKind()).(fluxTool)
+		t, byFlux := d.tools.tool(id.GroupKind()).(fluxTool)
 		if !byFlux {
 			continue
 		}
@@ -62,30 +61,6 @@ func lateInput(a *attempt, read *reads, made *generated.Index) manifests.ID {
 	return manifests.ID{}
 }
 
-// leave delegates a definition, unless the error of its outline shows that Flux would fail too.
-func (a *attempt) leave(def manifests.Object, input, maker manifests.ID, outline []manifests.ID, err error) {
-	if err != nil && !errors.As(err, new(*notYetError)) && !errors.As(err, new(*skippedError)) {
-		a.waiting, a.fault = nil, err
-		return
-	}
-	a.fault, a.delegated = nil, new(flux.Delegated(def, input))
-	a.delegated.Outline = outline
-	a.waiting = &notYetError{LeftToTool: true, Err: fmt.Errorf("%s: %s is left to Flux, because it needs %s, which %s creates on the cluster",
-		a.origin, a.delegated.Name, input, maker)}
-}
-
-// mayDeclare reports whether a unit that is left to Flux has the definition of a unit, or further
-// Kustomizations, whose content is unknown.
-func (d *driver) mayDeclare(unit string) bool {
-	declares := func(id manifests.ID) bool { return id.Kind == "Kustomization" || unitName(id) == unit }
-	for _, a := range d.attempt {
-		if a.delegated != nil && slices.ContainsFunc(a.delegated.Outline, declares) {
-			return true
-		}
-	}
-	return false
-}
-
 // namespacesOf returns the bare namespaces of a unit that is left to Flux, because other units may use them.
 func namespacesOf(u manifests.Unit) (all []manifests.Object) {
 	for _, id := range u.Outline {
@@ -97,11 +72,4 @@ func namespacesOf(u manifests.Unit) (all []manifests.Object) {
 		}
 	}
 	return all
-}
-
-// awaited reports whether Refloat applies a definition although only the Flux Operator installs its
-// kind. It could not wait for the unit otherwise.
-func (d *driver) awaited(id manifests.ID) bool {
-	a := d.attempt[id]
-	return a != nil && a.delegated != nil && d.operated(id.GroupKind())
 }

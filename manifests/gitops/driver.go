@@ -19,13 +19,13 @@ import (
 
 // driver expands definitions until nothing changes any more.
 type driver struct {
-	options  Options
-	tools    []tool
-	argo     *argoTool // one of the tools
-	state    *state
-	paths    []manifests.Unit
-	given    []manifests.Object // bootstrap Secrets and the content of the state paths
-	warnings []manifests.Warning
+	*problems
+	options Options
+	tools   toolset
+	argo    *argoTool // one of the tools
+	state   *state
+	paths   []manifests.Unit
+	given   []manifests.Object // bootstrap Secrets and the content of the state paths
 	// unreadable has the errors of state paths that only their Kustomization may be able to render.
 	unreadable map[string]error
 
@@ -33,45 +33,20 @@ type driver struct {
 	turns   []manifests.ID
 	objects int // rendered so far
 	settled bool
-	attempt map[manifests.ID]*attempt
+	attempt attempts
 	// times counts the expansions of each definition.
 	times map[manifests.ID]int
-	// faults did not end the expansion.
-	faults []error
 }
-
-// attempt is the result of expanding a definition.
-type attempt struct {
-	// content is the content of the definition at that time.
-	content []byte
-	origin  manifests.Origin
-	depth   int
-	turn    int
-	// kinds is the number of kinds that the manifests defined at that time.
-	kinds int
-	// Exactly one of the following is set. Waiting attempts are retried.
-	declared *declaration
-	skipped  *skippedError
-	waiting  *notYetError
-	fault    error
-	// delegated is set, besides waiting, if the unit is left to Flux.
-	delegated *manifests.Unit
-}
-
-// made reports whether a definition has been rendered. Such a definition never waits again for
-// optional input. Removing its objects would restore its old input, and the expansion would not
-// end.
-func (a *attempt) made() bool { return a != nil && a.declared != nil }
 
 func newDriver(snap *source.Snapshot, o Options, charts *Charts) *driver {
 	inner := o.Options
 	inner.Decrypt, inner.DefaultNamespace, inner.PathNamespaces = nil, "", nil
 	d := &driver{
-		options: o, state: newState(),
-		turns: make([]manifests.ID, 1), attempt: map[manifests.ID]*attempt{}, times: map[manifests.ID]int{},
+		problems: &problems{lint: o.Mode == Lint}, options: o, state: newState(),
+		turns: make([]manifests.ID, 1), attempt: attempts{}, times: map[manifests.ID]int{},
 		argo: newArgoTool(snap, o, inner, charts),
 	}
-	d.tools = []tool{fluxTool{Expander: &flux.Expander{
+	d.tools = toolset{fluxTool{Expander: &flux.Expander{
 		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(),
 		Charts: o.Charts, Git: o.Git, OCI: o.OCI, Decryption: o.Decryption, KubeVersion: o.Helm.KubeVersion,
 	}, read: map[manifests.ID]*reads{}}, d.argo, operatorTool{render: inner, read: map[manifests.ID]*reads{}, closed: o.Mode == Lint}}
@@ -100,11 +75,6 @@ func (d *driver) start(rendered *render.Result, paths []string) error {
 	d.objects = len(rendered.Objects)
 	d.warnings = append(d.warnings, rendered.Warnings...)
 	return nil
-}
-
-// warn adds warnings for which lint has no rule.
-func (d *driver) warn(messages ...string) {
-	d.warnings = append(d.warnings, manifests.Warnings(messages...)...)
 }
 
 // expandAll runs until no definition is left to expand. While there is progress, definitions wait
@@ -152,7 +122,7 @@ func (d *driver) round(ctx context.Context, waitForOptional bool) (progress bool
 func (d *driver) definitions() []manifests.ID {
 	var all []manifests.ID
 	for gk, ids := range d.state.kinds {
-		if d.tool(gk) != nil {
+		if d.tools.tool(gk) != nil {
 			all = slices.AppendSeq(all, maps.Keys(ids))
 		}
 	}
@@ -175,7 +145,7 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 	if !known {
 		return false, nil // its parent was rendered again in this round and no longer contains it
 	}
-	t := d.tool(id.GroupKind())
+	t := d.tools.tool(id.GroupKind())
 	content, err := json.Marshal(t.content(def.object))
 	if err != nil {
 		return false, fmt.Errorf("%s: %s cannot be read: %w", def.object.Origin, id, err)

@@ -277,7 +277,8 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	if err := d.delegate(ctx); err != nil {
 		return nil, hidden.ScrubError(err)
 	}
-	result, err := d.result(ctx, rendered, charts.Taken())
+	cluster := clusterKinds{d.state, o.KnownKinds, o.Mode == Lint}
+	result, err := d.result(ctx, rendered, charts.Taken(), cluster)
 	if err != nil {
 		return nil, hidden.ScrubError(err)
 	}
@@ -291,7 +292,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 		result.Sources, result.OnlyCached, result.asked = elsewhere.Taken(), elsewhere.onlyCached, charts.asked
 		result.read, result.templated = readsOf(result, snap), charts.rendered.Load()
 	}
-	result.Logins = d.logins(result.Sources)
+	result.Logins = loginFinder{cluster, d.argo, &o}.logins(result.Sources)
 	return result, nil
 }
 

@@ -1,14 +1,12 @@
 package gitops
 
 import (
-	"context"
 	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/Masterminds/semver/v3"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -88,42 +86,4 @@ func (t fluxTool) begin(s *state) {
 		ClientSideApply:      h.gate("UseHelm3Defaults", false),
 		NoChartDigest:        h.gate("DisableChartDigestTracking", false),
 	}
-}
-
-// followedFlux names the release of Flux that units were rendered like, if there are any.
-func (d *driver) followedFlux() []string {
-	release := releases.NewestFlux
-	if v, err := semver.NewVersion(string(findController(d.state, "kustomize-controller", 0).version)); err == nil && v.Major() == 1 {
-		release = fmt.Sprint("2.", v.Minor())
-	}
-	for id := range d.attempt {
-		if flux.Defines(id.GroupKind()) {
-			return []string{"Flux " + release + withHelm(findController(d.state, "helm-controller", 3).version.Has(releases.FluxHelm4))}
-		}
-	}
-	return nil
-}
-
-// withManagedNamespaces adds the namespaces that ArtifactGenerators create, unless the objects have
-// them. Each belongs to the unit of its generator.
-func (d *driver) withManagedNamespaces(ctx context.Context, objects []manifests.Object) []manifests.Object {
-	t, _ := d.tool(schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}).(fluxTool)
-	for _, o := range slices.Clone(objects) {
-		if o.ID().GroupKind() != flux.GeneratorKind {
-			continue
-		}
-		made, warnings := t.ManagedNamespaces(ctx, o, d.state)
-		d.warnings = append(d.warnings, warnings...)
-		for _, namespace := range made {
-			at, found := slices.BinarySearchFunc(
-				objects,
-				namespace.ID(),
-				func(o manifests.Object, id manifests.ID) int { return o.ID().Compare(id) },
-			)
-			if !found && !d.ordinary(namespace.ID()) {
-				objects = slices.Insert(objects, at, namespace)
-			}
-		}
-	}
-	return objects
 }

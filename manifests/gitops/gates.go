@@ -1,17 +1,15 @@
 package gitops
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
-	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // gates make units wait for the waves that come before their definitions.
 type gates struct {
-	driver *driver
+	argo   *argoTool
 	byName map[string]*planned
 	static map[string][]manifests.Object // by state path
 	sets   map[string]argocd.GateSet
@@ -21,9 +19,9 @@ type gates struct {
 
 // gated adds the dependencies on earlier waves to units. It returns the parts of units that other
 // units wait for.
-func (d *driver) gated(all []*planned, byName map[string]*planned, static []manifests.Object) []*planned {
+func gated(argo *argoTool, all []*planned, byName map[string]*planned, static []manifests.Object) []*planned {
 	g := &gates{
-		driver: d, byName: byName, static: map[string][]manifests.Object{}, sets: map[string]argocd.GateSet{},
+		argo: argo, byName: byName, static: map[string][]manifests.Object{}, sets: map[string]argocd.GateSet{},
 		names: map[string]bool{}, done: map[*planned]bool{},
 	}
 	for _, o := range static {
@@ -76,11 +74,11 @@ func (g *gates) set(p *planned) argocd.GateSet {
 	var s argocd.GateSet
 	switch {
 	case p.declared == nil:
-		s = g.driver.argo.expander.Gates(p.Unit, g.static[p.Name])
+		s = g.argo.expander.Gates(p.Unit, g.static[p.Name])
 	case p.def.GroupKind() == resourceSet:
 		s = stepGates(p.Unit, p.declared.Objects)
 	case p.declared.waved:
-		s = g.driver.argo.expander.Gates(p.Unit, p.declared.Objects)
+		s = g.argo.expander.Gates(p.Unit, p.declared.Objects)
 	}
 	for _, u := range s.Units {
 		g.names[u.Name] = true
@@ -100,62 +98,6 @@ func confine(units []*planned, objects []manifests.Object) {
 			p.Ready.Objects = slices.DeleteFunc(p.Ready.Objects, func(id manifests.ID) bool { return !kept[id] })
 		}
 	}
-}
-
-// created returns the namespaces that units create for their objects and that no unit renders.
-func (d *driver) created(claims []claim, units []*planned) []claim {
-	var wanted, rendered []manifests.Object
-	for _, c := range claims {
-		rendered = append(rendered, c.object)
-	}
-	owner := map[string]int{}
-	for i, p := range units {
-		made := d.forPath(p, rendered)
-		if p.declared != nil {
-			made = p.declared.created
-		}
-		for _, o := range made {
-			if d.ordinary(o.ID()) && o.Rules.Write == manifests.WriteCreate {
-				continue
-			}
-			if _, ok := owner[o.GetName()]; !ok {
-				owner[o.GetName()] = i
-			}
-			wanted = append(wanted, o)
-		}
-	}
-	kept, warnings := argocd.Namespaces(wanted, rendered)
-	d.warn(warnings...)
-	var all []claim
-	for _, o := range kept {
-		i := owner[o.GetName()]
-		o.Origin.Unit = unblockedAncestor(units[i], units)
-		all = append(all, claim{o.ID(), o, units[i], i})
-	}
-	return all
-}
-
-// forPath returns the namespace that the plan sets for the objects of a state path, if there are
-// objects in it. kubectl requires an existing namespace, so the repository may not contain it.
-func (d *driver) forPath(p *planned, rendered []manifests.Object) []manifests.Object {
-	for given, name := range d.options.PathNamespaces {
-		inside := func(o manifests.Object) bool { return o.Origin.Unit == p.Name && o.GetNamespace() == name }
-		if p.gate || name == "" || cleaned(given) != p.Name || !slices.ContainsFunc(rendered, inside) {
-			continue
-		}
-		made := manifests.Object{
-			Unstructured: render.NewNamespace(name),
-			Origin:       manifests.Origin{Unit: p.Name, File: p.Name},
-			Rules:        &manifests.Rules{Write: manifests.WriteCreate},
-		}
-		for _, o := range rendered { // the namespace belongs to the wave of the first of them
-			if r := o.Rules; r != nil && inside(o) && cmp.Or(cmp.Compare(r.Phase, made.Rules.Phase), cmp.Compare(r.Wave, made.Rules.Wave)) < 0 {
-				made.Rules.Phase, made.Rules.Wave = r.Phase, r.Wave
-			}
-		}
-		return []manifests.Object{made}
-	}
-	return nil
 }
 
 // unblockedAncestor returns the nearest ancestor of a unit that waits for nothing. The namespace belongs

@@ -32,7 +32,7 @@ type Handover struct {
 // handovers returns Result.Handovers.
 func (d *driver) handovers(objects []manifests.Object, charts *Charts) (all []Handover) {
 	for id, a := range d.attempt {
-		t, byFlux := d.tool(id.GroupKind()).(fluxTool)
+		t, byFlux := d.tools.tool(id.GroupKind()).(fluxTool)
 		switch {
 		case id.Kind == argocd.KindApplication && a.made():
 			all = append(all, Handover{Unit: unitName(id), Definition: id, AtCommit: a.declared.atCommit, HasWindow: a.declared.hasWindow})

@@ -39,18 +39,25 @@ var (
 	foreignInArgo = []string{"githubAppPrivateKey", "tlsClientCertKey", "gcpServiceAccountKey", "useAzureWorkloadIdentity", "proxy"}
 )
 
+// loginFinder finds the credentials with which the tools will read repositories.
+type loginFinder struct {
+	cluster clusterKinds
+	argo    *argoTool
+	options *Options
+}
+
 // logins returns Result.Logins, those on the host of the rendered repository first.
-func (d *driver) logins(fetched []SourcePin) []Login {
-	if d.options.Screen != nil || d.options.Helm.Offline {
+func (f loginFinder) logins(fetched []SourcePin) []Login {
+	if f.options.Screen != nil || f.options.Helm.Offline {
 		return nil
 	}
-	own := append([]string{d.argo.snapshot.URL}, d.options.Repository.URLs...)
+	own := append([]string{f.argo.snapshot.URL}, f.options.Repository.URLs...)
 	var near, far []Login
 	seen := map[string]bool{}
-	for _, l := range slices.Concat(d.fluxLogins(), d.argoLogins()) {
+	for _, l := range slices.Concat(f.fluxLogins(), f.argoLogins()) {
 		key := l.Secret.String() + " " + l.URL
 		switch {
-		case seen[key], !d.worthTrying(l, fetched):
+		case seen[key], !f.worthTrying(l, fetched):
 		case slices.ContainsFunc(own, l.OnHostOf):
 			near = append(near, l)
 		case l.Secret.Name != "":
@@ -63,15 +70,15 @@ func (d *driver) logins(fetched []SourcePin) []Login {
 }
 
 // worthTrying reports whether a request from this machine tells something that the rendering has not.
-func (d *driver) worthTrying(l Login, fetched []SourcePin) bool {
+func (f loginFinder) worthTrying(l Login, fetched []SourcePin) bool {
 	if !reachableFromOutside(hostOf(l.URL)) {
 		return false
 	}
-	if d.argo.renderer.knows(flux.CanonicalURL(l.URL)) { // it was read with the credentials of the plan
+	if f.argo.renderer.knows(flux.CanonicalURL(l.URL)) { // it was read with the credentials of the plan
 		return true
 	}
 	read := slices.ContainsFunc(fetched, func(p SourcePin) bool { return p.URL == flux.Redacted(l.URL) })
-	mirror, _ := bestMirror(d.options.Helm.Mirrors, asURL(l.URL))
+	mirror, _ := bestMirror(f.options.Helm.Mirrors, asURL(l.URL))
 	return !read && mirror == nil
 }
 
@@ -90,17 +97,9 @@ func reachableFromOutside(host string) bool {
 	return strings.ContainsAny(host, ".:") && !strings.Contains(host+".", ".svc.")
 }
 
-// active returns the objects of a kind that the tool on the new cluster will reconcile.
-func (d *driver) active(gk schema.GroupKind) []manifests.Object {
-	if !d.known(gk) && !d.operated(gk) {
-		return nil
-	}
-	return slices.DeleteFunc(slices.Clone(d.state.List(gk)), suspended)
-}
-
 // fluxLogins omits a GitRepository whose Secret is unknown. Lint reports it, unless a controller creates the Secret.
-func (d *driver) fluxLogins() (all []Login) {
-	for _, o := range d.active(schema.GroupKind{Group: "source.toolkit.fluxcd.io", Kind: "GitRepository"}) {
+func (f loginFinder) fluxLogins() (all []Login) {
+	for _, o := range f.cluster.active(schema.GroupKind{Group: "source.toolkit.fluxcd.io", Kind: "GitRepository"}) {
 		spec := nested.Map(o.Object, "spec")
 		if cmp.Or(nested.String(spec, "provider"), "generic") != "generic" || spec["proxySecretRef"] != nil {
 			continue
@@ -108,7 +107,7 @@ func (d *driver) fluxLogins() (all []Login) {
 		l := Login{Reader: o.ID(), URL: nested.String(spec, "url")}
 		if name := nested.String(spec, "secretRef", "name"); name != "" {
 			l.Secret = manifests.ID{Kind: "Secret", Namespace: o.GetNamespace(), Name: name}
-			secret, found := d.state.Get(l.Secret)
+			secret, found := f.cluster.state.Get(l.Secret)
 			if !found || render.Sealed(secret.Object) || hasAny(secretData(secret), foreignInFlux) {
 				continue
 			}
@@ -123,13 +122,13 @@ func (d *driver) fluxLogins() (all []Login) {
 	return all
 }
 
-func (d *driver) argoLogins() (all []Login) {
+func (f loginFinder) argoLogins() (all []Login) {
 	for _, kind := range []string{argocd.KindApplication, argocd.KindApplicationSet} {
-		for _, o := range d.active(schema.GroupKind{Group: argocd.Group, Kind: kind}) {
+		for _, o := range f.cluster.active(schema.GroupKind{Group: argocd.Group, Kind: kind}) {
 			named := map[string]*namedRepository{}
 			collectRepositories(o.Object["spec"], named, 0)
 			for _, key := range slices.Sorted(maps.Keys(named)) {
-				if l, ok := d.argo.login(o, named[key].url); ok {
+				if l, ok := f.argo.login(o, named[key].url); ok {
 					all = append(all, l)
 				}
 			}

@@ -4,119 +4,18 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/validity"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
-	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
-	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
-
-// result combines the objects of all units.
-func (d *driver) result(ctx context.Context, rendered *render.Result, charts []ChartPin) (*Result, error) {
-	d.lift(rendered)
-	skipped, err := d.outcome()
-	if err = cmp.Or(err, d.handedOver(rendered)); err != nil {
-		return nil, err
-	}
-	unfinished := len(d.faults) > 0 // later faults hide no objects
-	units, err := d.units(rendered.Objects)
-	if err != nil {
-		return nil, err
-	}
-	objects, err := d.merged(rendered.Objects, units)
-	if err != nil {
-		return nil, err
-	}
-	objects = d.withManagedNamespaces(ctx, objects)
-	if err := d.decrypted(objects); err != nil {
-		return nil, err
-	}
-	if d.options.Mode != Lint {
-		objects = d.applicable(objects)
-	}
-	if err := d.valid(objects); err != nil {
-		return nil, err
-	}
-	r := &Result{
-		Objects:    objects,
-		Skipped:    skipped,
-		Digest:     rendered.Digest,
-		Charts:     charts,
-		Faults:     d.faults,
-		Unfinished: unfinished,
-		Empty:      d.empty(),
-	}
-	r.Makers = d.makers()
-	confine(units, r.Objects)
-	d.bootstrapped(units, r.Objects)
-	for _, p := range units {
-		r.Units = append(r.Units, p.Unit)
-	}
-	d.collectWarnings()
-	r.Follows = append(r.Follows, d.followedFlux()...)
-	if len(r.Objects) == 0 && !d.options.Unapplied && !slices.ContainsFunc(rendered.Warnings, manifests.Warning.Unchecked) {
-		return nil, d.nothing(skipped)
-	}
-	special := func(o manifests.Object) bool { return o.Rules != nil }
-	if len(units) > len(d.paths) || len(r.Objects) != len(rendered.Objects) || r.Digest == "" || slices.ContainsFunc(r.Objects, special) {
-		if r.Digest, err = digest(r); err != nil {
-			return nil, err
-		}
-	}
-	r.Warnings = manifests.SortedWarnings(d.warnings)
-	return r, nil
-}
-
-// valid returns an error for invalid rules, and for objects that an API server would refuse.
-func (d *driver) valid(objects []manifests.Object) error {
-	faults := append(invalidRules(objects), validity.Check(manifests.Optional(objects, d.options.Optional), d.options.Helm.KubeVersion)...)
-	if !d.options.Unapplied {
-		return d.tolerated(faults)
-	}
-	for _, fault := range faults {
-		d.warn("a run would fail: " + fault.Error())
-	}
-	return nil
-}
-
-// collectWarnings adds the warnings of all definitions and tools.
-func (d *driver) collectWarnings() {
-	for _, a := range d.attempt {
-		if a.declared != nil {
-			d.warnings = append(d.warnings, a.declared.Warnings...)
-		}
-	}
-	for _, t := range d.tools {
-		d.warn(t.warnings()...)
-	}
-	if d.options.Mode != Lint { // lint has a rule for them
-		d.warn(d.unread()...)
-	}
-}
-
-// nothing returns the error for manifests that leave no object to apply.
-func (d *driver) nothing(skipped []Skipped) error {
-	message := "all objects in it are for a tool that the manifests do not install"
-	if len(skipped) > 0 {
-		message = skipped[0].Reason
-	}
-	if warned := manifests.Lines(manifests.SortedWarnings(d.warnings)); len(warned) > 0 { // they explain why definitions declare nothing
-		message += "; " + strings.Join(warned[:min(len(warned), shownErrors)], "; ")
-	}
-	return fmt.Errorf("path %q has no objects to apply: %s", d.paths[0].Name, message)
-}
 
 // claim is the rendering of an object by one unit.
 type claim struct {
@@ -126,35 +25,45 @@ type claim struct {
 	rank   int      // the lowest rank wins
 }
 
+// merger makes one list of objects to apply from the renderings of all units.
+type merger struct {
+	*problems
+	cluster clusterKinds
+	tools   toolset
+	units   []*planned
+	// pathNamespaces is as in Options.
+	pathNamespaces map[string]string
+}
+
 // merged keeps one rendering of each object. Units win over state paths, because their tool manages
 // the object in the end. Among units, the one that others wait for wins.
-func (d *driver) merged(static []manifests.Object, units []*planned) ([]manifests.Object, error) {
+func (m *merger) merged(static []manifests.Object) ([]manifests.Object, error) {
 	var claims []claim
-	for i, p := range units {
+	for i, p := range m.units {
 		if p.declared == nil {
 			continue
 		}
-		d.state.place(p.declared.Objects, p.declared.Namespace)
+		m.cluster.state.place(p.declared.Objects, p.declared.Namespace)
 		for _, o := range p.declared.Objects {
 			claims = append(claims, claim{o.ID(), o, p, i})
 		}
 	}
 	for _, o := range static {
-		claims = append(claims, claim{o.ID(), o, nil, len(units)})
+		claims = append(claims, claim{o.ID(), o, nil, len(m.units)})
 	}
 	taken := map[manifests.ID]bool{}
 	for _, c := range claims {
 		taken[c.id] = true
 	}
-	for i, p := range units {
+	for i, p := range m.units {
 		for _, o := range p.implied() {
-			if id := o.ID(); !taken[id] && !d.ordinary(id) {
+			if id := o.ID(); !taken[id] && !m.cluster.ordinary(id) {
 				taken[id] = true
 				claims = append(claims, claim{id, o, p, i})
 			}
 		}
 	}
-	claims = append(claims, d.created(claims, units)...)
+	claims = append(claims, m.created(claims)...)
 	slices.SortStableFunc(claims, func(a, b claim) int {
 		return cmp.Or(a.id.Compare(b.id), cmp.Compare(a.rank, b.rank))
 	})
@@ -165,7 +74,7 @@ func (d *driver) merged(static []manifests.Object, units []*planned) ([]manifest
 		if c.id != first.id || first.object.Unstructured == nil {
 			first = c
 			kept = append(kept, c.object)
-		} else if err := d.again(first, c, &kept[len(kept)-1]); err != nil {
+		} else if err := m.again(first, c, &kept[len(kept)-1]); err != nil {
 			faults = append(faults, err)
 		}
 	}
@@ -179,14 +88,8 @@ func (p *planned) implied() []manifests.Object {
 	return p.declared.Implied
 }
 
-// ordinary reports whether the object is a namespace that every cluster has.
-func (d *driver) ordinary(id manifests.ID) bool {
-	return id.GroupKind() == schema.GroupKind{Kind: "Namespace"} &&
-		(builtin.Namespace(id.Name) || openshift.Namespace(id.Name) && openshift.Declared(d.options.KnownKinds))
-}
-
 // again checks an object that is rendered a second time.
-func (d *driver) again(first, second claim, kept *manifests.Object) error {
+func (m *merger) again(first, second claim, kept *manifests.Object) error {
 	if second.unit == nil && first.object.Origin.File == second.object.Origin.File {
 		return nil // the state path contains the file that the unit renders
 	}
@@ -196,26 +99,26 @@ func (d *driver) again(first, second claim, kept *manifests.Object) error {
 	}
 	a, b := where(first), where(second)
 	if same {
-		d.warn(fmt.Sprintf("%s is rendered twice, identically, by %s and by %s: it is applied once, with %s",
+		m.warn(fmt.Sprintf("%s is rendered twice, identically, by %s and by %s: it is applied once, with %s",
 			second.id, a, b, first.object.Origin.Unit))
 		return nil
 	}
 	if first.ifAbsent() || second.ifAbsent() {
-		d.warn(sharedCRD(first, second, kept))
+		m.warn(sharedCRD(first, second, kept))
 		return nil
 	}
 	if first.ofFlux() && (second.ofFlux() || second.unit == nil) {
 		// The object keeps its place in the first unit, which may need it. A definition keeps the
 		// content that was expanded.
 		if second.unit != nil &&
-			(d.tool(second.id.GroupKind()) == nil || d.state.objects[second.id].object.Unstructured == second.object.Unstructured) {
+			(m.tools.tool(second.id.GroupKind()) == nil || m.cluster.state.objects[second.id].object.Unstructured == second.object.Unstructured) {
 			kept.Unstructured, kept.Origin.File, kept.Origin.Line = second.object.Unstructured, second.object.Origin.File, second.object.Origin.Line
 		}
-		d.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: in Flux the last one wins; keep one", second.id, a, b))
+		m.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: in Flux the last one wins; keep one", second.id, a, b))
 		return nil
 	}
 	if first.ofArgoCD() && second.ofArgoCD() {
-		d.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: "+
+		m.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: "+
 			"Refloat applies the first, and in Argo CD the last sync wins; keep one", second.id, a, b))
 		return nil
 	}
@@ -278,19 +181,22 @@ func unowned(o manifests.Object, keys []string) map[string]any {
 }
 
 // applicable removes the objects of a tool that the manifests do not install.
-func (d *driver) applicable(objects []manifests.Object) []manifests.Object {
+func (m *merger) applicable(objects []manifests.Object, last attempts) []manifests.Object {
 	left := map[string][]manifests.Object{}
 	kept := objects[:0:0]
 	for _, o := range objects {
 		gk := o.ID().GroupKind()
-		if t := d.owner(gk); t != nil && !d.known(gk) && !d.awaited(o.ID()) {
+		// Refloat could not wait for a unit that is left to Flux without its definition, even if the Flux Operator installs the kind.
+		a := last[o.ID()]
+		awaited := a != nil && a.delegated != nil && m.cluster.state.operated(gk)
+		if t := m.tools.owner(gk); t != nil && !m.cluster.known(gk) && !awaited {
 			why := fmt.Sprintf("because the manifests do not install %[1]s; "+
 				"the workloads are applied, but the new cluster will not sync from Git until you add %[1]s", t.name())
-			if t.name() == flux.Tool && d.known(schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}) {
+			if t.name() == flux.Tool && m.cluster.known(schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}) {
 				why = "because the Flux in the manifests has no controller for this kind; " +
 					"add it (for images: flux bootstrap --components-extra=image-reflector-controller,image-automation-controller)"
 			}
-			if d.operated(gk) {
+			if m.cluster.state.operated(gk) {
 				why = "because the Flux Operator installs its kind; Flux creates the objects of a FluxInstance when it starts"
 			}
 			left[why] = append(left[why], o)
@@ -303,50 +209,121 @@ func (d *driver) applicable(objects []manifests.Object) []manifests.Object {
 		if len(all) > 1 {
 			subject = fmt.Sprintf("%s and %s are", all[0].ID(), text.Count(len(all)-1, "more object"))
 		}
-		d.warn(fmt.Sprintf("%s: %s read but not applied, %s", all[0].Origin, subject, why))
+		m.warn(fmt.Sprintf("%s: %s read but not applied, %s", all[0].Origin, subject, why))
 	}
 	return kept
 }
 
-// digest covers the objects and the units and rules for applying them.
-func digest(r *Result) (string, error) {
-	sum := sha256.New()
-	encoder := json.NewEncoder(sum)
-	units := make([]manifests.Unit, len(r.Units))
-	for i, u := range r.Units {
-		u.Origin = manifests.Origin{} // the location is not part of the content
-		units[i] = u
+// created returns the namespaces that units create for their objects and that no unit renders.
+func (m *merger) created(claims []claim) []claim {
+	var wanted, rendered []manifests.Object
+	for _, c := range claims {
+		rendered = append(rendered, c.object)
 	}
-	if err := encoder.Encode(units); err != nil {
-		return "", err
-	}
-	for _, o := range r.Objects {
-		if err := encoder.Encode([]any{o.Origin.Unit, steady(o), unplaced(o.Rules)}); err != nil {
-			return "", fmt.Errorf("%s: %s cannot be written as JSON: %w", o.Origin, o.ID(), err)
+	owner := map[string]int{}
+	for i, p := range m.units {
+		made := m.forPath(p, rendered)
+		if p.declared != nil {
+			made = p.declared.created
+		}
+		for _, o := range made {
+			if m.cluster.ordinary(o.ID()) && o.Rules.Write == manifests.WriteCreate {
+				continue
+			}
+			if _, ok := owner[o.GetName()]; !ok {
+				owner[o.GetName()] = i
+			}
+			wanted = append(wanted, o)
 		}
 	}
-	for _, c := range r.Charts {
-		if err := encoder.Encode(c); err != nil {
-			return "", err
-		}
+	kept, warnings := argocd.Namespaces(wanted, rendered)
+	m.warn(warnings...)
+	var all []claim
+	for _, o := range kept {
+		i := owner[o.GetName()]
+		o.Origin.Unit = unblockedAncestor(m.units[i], m.units)
+		all = append(all, claim{o.ID(), o, m.units[i], i})
 	}
-	return hex.EncodeToString(sum.Sum(nil)), nil
+	return all
 }
 
-// unplaced returns rules without the locations where they are written.
-func unplaced(r *manifests.Rules) *manifests.Rules {
-	if r == nil {
-		return nil
+// forPath returns the namespace that the plan sets for the objects of a state path, if there are
+// objects in it. kubectl requires an existing namespace, so the repository may not contain it.
+func (m *merger) forPath(p *planned, rendered []manifests.Object) []manifests.Object {
+	for given, name := range m.pathNamespaces {
+		inside := func(o manifests.Object) bool { return o.Origin.Unit == p.Name && o.GetNamespace() == name }
+		if p.gate || name == "" || cleaned(given) != p.Name || !slices.ContainsFunc(rendered, inside) {
+			continue
+		}
+		made := manifests.Object{
+			Unstructured: render.NewNamespace(name),
+			Origin:       manifests.Origin{Unit: p.Name, File: p.Name},
+			Rules:        &manifests.Rules{Write: manifests.WriteCreate},
+		}
+		for _, o := range rendered { // the namespace belongs to the wave of the first of them
+			if r := o.Rules; r != nil && inside(o) && cmp.Or(cmp.Compare(r.Phase, made.Rules.Phase), cmp.Compare(r.Wave, made.Rules.Wave)) < 0 {
+				made.Rules.Phase, made.Rules.Wave = r.Phase, r.Wave
+			}
+		}
+		return []manifests.Object{made}
 	}
-	c := *r
-	if c.Health != nil {
-		h := *c.Health
-		h.From = ""
-		c.Health = &h
+	return nil
+}
+
+// withManagedNamespaces adds the namespaces that ArtifactGenerators create, unless the objects have
+// them. Each belongs to the unit of its generator.
+func (m *merger) withManagedNamespaces(ctx context.Context, objects []manifests.Object) []manifests.Object {
+	t, _ := m.tools.tool(schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}).(fluxTool)
+	for _, o := range slices.Clone(objects) {
+		if o.ID().GroupKind() != flux.GeneratorKind {
+			continue
+		}
+		made, warnings := t.ManagedNamespaces(ctx, o, m.cluster.state)
+		m.warnings = append(m.warnings, warnings...)
+		for _, namespace := range made {
+			at, found := slices.BinarySearchFunc(
+				objects,
+				namespace.ID(),
+				func(o manifests.Object, id manifests.ID) int { return o.ID().Compare(id) },
+			)
+			if !found && !m.cluster.ordinary(namespace.ID()) {
+				objects = slices.Insert(objects, at, namespace)
+			}
+		}
 	}
-	c.Ignore = slices.Clone(c.Ignore)
-	for i := range c.Ignore {
-		c.Ignore[i].From = ""
+	return objects
+}
+
+// bootstrapped applies the CRDs and the namespace of a tool that manages itself before everything
+// that its own definitions wait for. Users install the tool before it can read its first
+// definition, so no wave in the repository covers these objects.
+func (m *merger) bootstrapped(objects []manifests.Object) {
+	byName := map[string]*planned{}
+	for _, p := range m.units {
+		byName[p.Name] = p
 	}
-	return &c
+	for _, o := range objects {
+		p := byName[o.Origin.Unit]
+		if p != nil && len(p.After) > 0 && m.ownInstallation(p, o) {
+			first := byName[unblockedAncestor(p, m.units)]
+			first.First = append(first.First, o.ID())
+		}
+	}
+}
+
+// ownInstallation reports whether the tool needs the object before it can read the definition of
+// the unit.
+func (m *merger) ownInstallation(p *planned, o manifests.Object) bool {
+	reader := m.tools.tool(p.def.GroupKind())
+	if reader == nil {
+		return false
+	}
+	switch id := o.ID(); id.GroupKind() {
+	case render.CRDKind:
+		return reader.owns(render.DefinedKind(o))
+	case schema.GroupKind{Kind: "Namespace"}:
+		argo, isArgo := reader.(*argoTool)
+		return isArgo && id.Name == argo.home(m.cluster.state)
+	}
+	return false
 }

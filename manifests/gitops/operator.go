@@ -164,8 +164,3 @@ func (t operatorTool) patched(
 	}
 	return render.Patched(ctx, unitName(def.ID()), objects, render.Changes{Patches: ours}, t.render)
 }
-
-// operated reports whether the Flux Operator will install the kind.
-func (d *driver) operated(gk schema.GroupKind) bool {
-	return flux.Owns(gk) && len(d.state.kinds[fluxInstance]) > 0
-}

@@ -2,6 +2,7 @@ package gitops
 
 import (
 	"encoding/base64"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -142,4 +144,25 @@ func decoded(field string, value any) (string, bool) {
 	}
 	plain, err := base64.StdEncoding.DecodeString(strings.TrimSpace(text))
 	return string(plain), err == nil
+}
+
+// unread warns about objects from which an operator on the cluster creates others that no rendering
+// contains. Refloat cannot order, wait for or compare what the operator creates.
+func (s *state) unread() []string {
+	var all []string
+	for gk := range s.kinds {
+		who := kinds.Of(gk).Deploys
+		if who == "" {
+			continue
+		}
+		for _, o := range s.List(gk) {
+			all = append(all, fmt.Sprintf("%s: %s is applied, but Refloat does not order or verify its objects: %s", o.Origin, o.ID(), who))
+		}
+	}
+	return all
+}
+
+// operated reports whether the Flux Operator will install the kind.
+func (s *state) operated(gk schema.GroupKind) bool {
+	return flux.Owns(gk) && len(s.kinds[fluxInstance]) > 0
 }

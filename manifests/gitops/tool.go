@@ -93,9 +93,12 @@ func (t fluxTool) expand(ctx context.Context, def manifests.Object, s *state, wa
 	return &declaration{Expansion: *x, read: seen}, nil
 }
 
+// toolset contains the tools that Refloat follows.
+type toolset []tool
+
 // tool returns the tool that expands a kind; nil if the kind is not a definition.
-func (d *driver) tool(gk schema.GroupKind) tool {
-	for _, t := range d.tools {
+func (s toolset) tool(gk schema.GroupKind) tool {
+	for _, t := range s {
 		if t.defines(gk) {
 			return t
 		}
@@ -104,8 +107,8 @@ func (d *driver) tool(gk schema.GroupKind) tool {
 }
 
 // owner returns the tool that a kind belongs to; nil for other kinds.
-func (d *driver) owner(gk schema.GroupKind) tool {
-	for _, t := range d.tools {
+func (s toolset) owner(gk schema.GroupKind) tool {
+	for _, t := range s {
 		if t.owns(gk) {
 			return t
 		}

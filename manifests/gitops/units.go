@@ -2,7 +2,6 @@ package gitops
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -20,75 +19,73 @@ type planned struct {
 	gate     bool         // a part of a unit that others wait for
 }
 
+// planner turns the expanded definitions into units with all their dependencies.
+type planner struct {
+	*problems
+	attempt attempts
+	state   *state
+	turns   []manifests.ID
+	all     []*planned
+	byName  map[string]*planned
+}
+
 // units returns the units of the result, each after those that it waits for.
-func (d *driver) units(static []manifests.Object) ([]*planned, error) {
-	if err := d.cycle(); err != nil {
+func (n *planner) units(paths []manifests.Unit, static []manifests.Object, argo *argoTool) ([]*planned, error) {
+	if err := n.cycle(); err != nil {
 		return nil, err
 	}
-	var all []*planned
-	byName := map[string]*planned{}
-	for _, u := range d.paths {
-		all = append(all, &planned{Unit: u})
+	n.byName = map[string]*planned{}
+	for _, u := range paths {
+		n.all = append(n.all, &planned{Unit: u})
 	}
-	for _, id := range slices.SortedFunc(maps.Keys(d.attempt), manifests.ID.Compare) {
-		a := d.attempt[id]
+	for _, id := range n.attempt.ids() {
+		a := n.attempt[id]
 		if a.delegated != nil {
-			all = append(all, &planned{Unit: *a.delegated})
+			n.all = append(n.all, &planned{Unit: *a.delegated})
 		}
 		if a.declared == nil || a.declared.generator {
 			continue
 		}
-		effective := d.state.objects[id]
+		effective := n.state.objects[id]
 		p := &planned{Unit: a.declared.Unit, def: id, declared: a.declared, parent: effective.object.Origin.Unit}
 		p.Origin = effective.object.Origin
-		if maker := d.turns[effective.turn]; maker.GroupKind() == fluxInstance && !d.leaves() {
+		if maker := n.turns[effective.turn]; maker.GroupKind() == fluxInstance && !n.attempt.leaves() {
 			p.Definition = maker // Refloat applies this object, and the tool generates the definition from it
 		}
-		all = append(all, p)
+		n.all = append(n.all, p)
 	}
-	for _, p := range all {
-		byName[p.Name] = p
+	for _, p := range n.all {
+		n.byName[p.Name] = p
 	}
-	all = append(all, d.gated(all, byName, static)...)
-	if err := d.resolve(all, byName); err != nil {
+	n.all = append(n.all, gated(argo, n.all, n.byName, static)...)
+	if err := n.resolve(); err != nil {
 		return nil, err
 	}
-	for _, p := range all {
-		inherit(p, byName, map[string]bool{})
+	for _, p := range n.all {
+		inherit(p, n.byName, map[string]bool{})
 	}
-	d.widen(all, byName)
-	return sorted(all, byName)
-}
-
-// leaves reports whether definitions are left to a tool on the cluster. The tool must then be ready
-// before the end.
-func (d *driver) leaves() bool {
-	for _, a := range d.attempt {
-		if a.waiting != nil || a.skipped != nil && !a.skipped.OnPurpose {
-			return true
-		}
-	}
-	return false
+	n.widen()
+	return sorted(n.all, n.byName)
 }
 
 // cycle returns an error if definitions only render each other.
-func (d *driver) cycle() error {
-	for _, start := range slices.SortedFunc(maps.Keys(d.attempt), manifests.ID.Compare) {
+func (n *planner) cycle() error {
+	for _, start := range n.attempt.ids() {
 		var names []string
 		seen := map[manifests.ID]bool{}
 		for id := start; ; {
 			names = append(names, unitName(id))
-			parent := d.turns[d.state.objects[id].turn]
+			parent := n.turns[n.state.objects[id].turn]
 			if parent == (manifests.ID{}) || parent == id || parent.GroupKind() == fluxInstance {
 				break // a state path, or a unit that manages itself, such as the synced path of a FluxInstance
 			}
-			if parent.Kind == argocd.KindApplicationSet && d.turns[d.state.objects[parent].turn] == id {
+			if parent.Kind == argocd.KindApplicationSet && n.turns[n.state.objects[parent].turn] == id {
 				break // an Application that manages the ApplicationSet that generates it
 			}
 			if seen[id] = true; seen[parent] {
 				slices.Reverse(names)
 				return fmt.Errorf("%s: definitions render each other in a cycle: %s; use paths that do not contain each other",
-					d.state.objects[start].object.Origin, chain(append(names, names[0])))
+					n.state.objects[start].object.Origin, chain(append(names, names[0])))
 			}
 			id = parent
 		}
@@ -97,24 +94,24 @@ func (d *driver) cycle() error {
 }
 
 // resolve checks that the units in dependencies exist.
-func (d *driver) resolve(all []*planned, byName map[string]*planned) error {
+func (n *planner) resolve() error {
 	skipped := map[string]bool{}
-	for id, a := range d.attempt {
+	for id, a := range n.attempt {
 		if a.declared == nil {
 			skipped[unitName(id)] = true
 		}
 	}
 	var faults []error
-	for _, p := range all {
+	for _, p := range n.all {
 		var kept []manifests.Dependency
 		for _, dep := range p.After {
 			switch {
-			case byName[dep.Unit] != nil:
+			case n.byName[dep.Unit] != nil:
 				kept = append(kept, dep)
 			case skipped[dep.Unit]:
-				d.warn(fmt.Sprintf("%s: %s: %s names %s, which is skipped: Refloat does not wait for it", p.Origin, p.Name, dep.Reason, dep.Unit))
-			case d.mayDeclare(dep.Unit):
-				d.warn(fmt.Sprintf("%s: %s: %s names %s, which may be in a unit that is left to Flux: Refloat does not wait for it",
+				n.warn(fmt.Sprintf("%s: %s: %s names %s, which is skipped: Refloat does not wait for it", p.Origin, p.Name, dep.Reason, dep.Unit))
+			case n.attempt.mayDeclare(dep.Unit):
+				n.warn(fmt.Sprintf("%s: %s: %s names %s, which may be in a unit that is left to Flux: Refloat does not wait for it",
 					p.Origin, p.Name, dep.Reason, dep.Unit))
 			default:
 				faults = append(faults, &flux.DefinitionError{
@@ -127,7 +124,7 @@ func (d *driver) resolve(all []*planned, byName map[string]*planned) error {
 		}
 		p.After = kept
 	}
-	return d.tolerated(faults)
+	return n.tolerated(faults)
 }
 
 // inherit makes a unit wait for the dependencies of its parent, because its definition is applied
@@ -150,20 +147,20 @@ func inherit(p *planned, byName map[string]*planned, done map[string]bool) {
 // widen extends the dependencies on a unit. If the health of a unit includes definitions, its
 // dependents also wait for the units of these definitions. On a cluster, a definition is healthy
 // when its unit is ready.
-func (d *driver) widen(all []*planned, byName map[string]*planned) {
+func (n *planner) widen() {
 	children := map[string][]*planned{}
 	byDefinition := map[manifests.ID]*planned{}
-	for _, p := range all {
+	for _, p := range n.all {
 		if p.declared != nil && p.parent != p.Name {
 			children[p.parent] = append(children[p.parent], p)
 		}
 		byDefinition[p.def] = p
 	}
 	declared := map[string][]manifests.Dependency{}
-	for _, p := range all {
+	for _, p := range n.all {
 		declared[p.Name] = p.After
 	}
-	for _, p := range all {
+	for _, p := range n.all {
 		has := map[string]bool{p.Name: true}
 		queue := slices.Clone(p.After)
 		for _, dep := range queue {
@@ -172,13 +169,13 @@ func (d *driver) widen(all []*planned, byName map[string]*planned) {
 		for len(queue) > 0 {
 			dep := queue[0]
 			queue = queue[1:]
-			for _, behind := range includes(byName[dep.Unit], children, byDefinition) {
+			for _, behind := range includes(n.byName[dep.Unit], children, byDefinition) {
 				if has[behind.Name] {
 					continue
 				}
 				has[behind.Name] = true
 				if reaches(behind.Name, p.Name, declared) {
-					d.warn(fmt.Sprintf("%s: %s waits for %s, which includes %s, which waits for the first: on the cluster, they would wait forever",
+					n.warn(fmt.Sprintf("%s: %s waits for %s, which includes %s, which waits for the first: on the cluster, they would wait forever",
 						p.Origin, p.Name, dep.Unit, behind.Name))
 					continue
 				}
@@ -188,7 +185,7 @@ func (d *driver) widen(all []*planned, byName map[string]*planned) {
 			}
 		}
 	}
-	for _, p := range all {
+	for _, p := range n.all {
 		p.Ready.Objects = slices.DeleteFunc(p.Ready.Objects, func(id manifests.ID) bool { return byDefinition[id] != nil })
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -19,22 +20,22 @@ var addOnSetKind = schema.GroupKind{Group: "addons.cluster.x-k8s.io", Kind: "Clu
 
 // addOns finds objects without a namespace in the files of ClusterResourceSets. It names only their
 // kinds, because a file can be a Secret.
-func (c *checker) addOns() {
-	items := c.withCluster()
+func addOns(c *checker) {
+	items := withCluster(c)
 	for _, set := range items {
-		if !set.is(addOnSetKind) {
+		if !set.Is(addOnSetKind) {
 			continue
 		}
-		for _, ref := range nested.Maps(set.spec, "resources") {
+		for _, ref := range nested.Maps(set.Spec, "resources") {
 			at := slices.IndexFunc(items, func(it *item) bool {
-				return it.id.Kind == ref["kind"] && it.id.Name == ref["name"] && it.id.Namespace == set.id.Namespace
+				return it.ID.Kind == ref["kind"] && it.ID.Name == ref["name"] && it.ID.Namespace == set.ID.Namespace
 			})
 			if at < 0 {
 				continue
 			}
 			if kinds := withoutNamespace(items[at]); len(kinds) > 0 {
 				c.report(items[at], finding{rule: "namespace-required", severity: Warning, subject: "add-on",
-					message: fmt.Sprintf("{} has objects without a namespace (%s), which %s cannot create", some(kinds), set.id),
+					message: fmt.Sprintf("{} has objects without a namespace (%s), which %s cannot create", some(kinds), set.ID),
 					why:     "Cluster API has no default namespace for add-ons, and tells the cause only in its log.",
 					fix:     "Set metadata.namespace in each of these objects."})
 			}
@@ -46,8 +47,8 @@ func (c *checker) addOns() {
 func withoutNamespace(file *item) []string {
 	found := map[string]bool{}
 	for _, field := range []string{"data", "stringData"} {
-		for _, content := range nested.StringMap(file.Object.Object, field) {
-			if plain, err := base64.StdEncoding.DecodeString(content); err == nil && file.is(secretKind) && field == "data" {
+		for _, content := range nested.StringMap(file.Raw, field) {
+			if plain, err := base64.StdEncoding.DecodeString(content); err == nil && file.Is(index.Secret) && field == "data" {
 				content = string(plain)
 			}
 			documents := yaml.NewYAMLToJSONDecoder(strings.NewReader(content))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -39,7 +40,7 @@ var againRules = []Rule{
 }
 
 // unlessPlanned makes a note of what depends on the cluster, if lint does not know that.
-func (c *checker) unlessPlanned() Severity {
+func unlessPlanned(c *checker) Severity {
 	if c.in.Planned {
 		return Warning
 	}
@@ -47,9 +48,9 @@ func (c *checker) unlessPlanned() Severity {
 }
 
 // mistakes reports what the file of a product knows to fail on a new cluster.
-func (c *checker) mistakes() {
-	objects := make([]manifests.Object, len(c.items))
-	for i, it := range c.items {
+func mistakes(c *checker) {
+	objects := make([]manifests.Object, len(c.Items))
+	for i, it := range c.Items {
 		objects[i] = it.Object
 	}
 	together := map[cause][]*item{}
@@ -61,39 +62,21 @@ func (c *checker) mistakes() {
 		case m.Note, m.Rule == kinds.TrustsOldCluster && c.in.Announces: // the hub may not update this service
 			f.severity = Note
 		case m.Rule == kinds.TrustsOldCluster:
-			f.severity = c.unlessPlanned()
+			f.severity = unlessPlanned(c)
 		}
 		if m.Rule != kinds.TrustsOldCluster && m.Rule != kinds.RateLimited { // those have one cause and one fix
 			f.of = m.ID
 		}
 		f.subject = fmt.Sprint("mistake ", m.Index+1)
-		together[f] = append(together[f], c.byID[m.ID])
+		together[f] = append(together[f], c.Get(m.ID))
 	}
 	c.reportCauses(together)
 }
 
-// reportCauses adds one finding for each cause. Its message starts with {} and has a verb in the singular.
-func (c *checker) reportCauses(together map[cause][]*item) {
-	for f, items := range together {
-		if items = slices.Compact(items); len(items) > 1 {
-			f.message = "each of " + f.message
-		}
-		c.reportAll(items, finding{rule: f.rule, severity: f.severity, subject: f.subject, message: f.message, fix: f.fix, limit: f.limit})
-	}
-}
-
-// cause is the same for the objects that share a finding.
-type cause struct {
-	rule, subject, message, fix string
-	severity                    Severity
-	limit                       *kinds.Limit
-	of                          manifests.ID
-}
-
 // generatedFields reports the fields that a chart renders differently each time. Only those of Secrets are likely to
 // matter, and not the certificates that a chart creates for its own webhook.
-func (c *checker) generatedFields() {
-	for _, it := range c.items {
+func generatedFields(c *checker) {
+	for _, it := range c.Items {
 		fields := gitops.GeneratedFields(it.Object)
 		if len(fields) == 0 {
 			continue
@@ -103,7 +86,7 @@ func (c *checker) generatedFields() {
 			message: "{} gets a new value in " + strings.Join(fields[:min(len(fields), 3)], ", ") + " each time it is rendered",
 		}
 		isValue := func(field string) bool { return !slices.Contains([]string{".crt", ".key", ".pem"}, path.Ext(field)) }
-		if !it.is(secretKind) || !slices.ContainsFunc(fields, isValue) {
+		if !it.Is(index.Secret) || !slices.ContainsFunc(fields, isValue) {
 			f.severity = Note
 		}
 		c.report(it, f)
@@ -111,13 +94,13 @@ func (c *checker) generatedFields() {
 }
 
 // oldUIDs reports references by UID, which get into Git with an exported object.
-func (c *checker) oldUIDs() {
-	for _, it := range c.items {
-		if it.is(volumeKind) && it.text("spec.claimRef.uid") != "" {
+func oldUIDs(c *checker) {
+	for _, it := range c.Items {
+		if it.Is(index.Volume) && it.Text("spec.claimRef.uid") != "" {
 			c.report(it, finding{rule: namesOldCluster, subject: "spec.claimRef.uid", fix: "Remove uid and resourceVersion from spec.claimRef.",
 				message: "{} has spec.claimRef.uid, so the claim of a new cluster cannot bind it"})
 		}
-		if it.text("metadata.ownerReferences.uid") != "" {
+		if it.Text("metadata.ownerReferences.uid") != "" {
 			c.report(it, finding{rule: namesOldCluster, subject: "metadata.ownerReferences", fix: "Remove metadata.ownerReferences.",
 				message: "{} has the UID of an owner that a new cluster lacks, so its garbage collector deletes the object"})
 		}
@@ -126,17 +109,17 @@ func (c *checker) oldUIDs() {
 
 // oldAddresses reports the addresses that a provider generates for each cluster. They can be those of another
 // cluster, so only refloat check is sure. Those in the objects of Argo CD nearly always are.
-func (c *checker) oldAddresses() {
+func oldAddresses(c *checker) {
 	known := kinds.Collect(func(p *kinds.Product) []kinds.Address { return p.ClusterAddresses })
 	together := map[cause][]*item{}
-	for _, it := range c.items {
-		if it.is(definitionKind) || it.id.Group == applicationKind.Group || it.labels["argocd.argoproj.io/secret-type"] != "" {
+	for _, it := range c.Items {
+		if it.Is(index.CRD) || it.ID.Group == applicationKind.Group || it.Labels["argocd.argoproj.io/secret-type"] != "" {
 			continue
 		}
 		manifests.EachText(it.Unstructured, func(field func() string, text string) {
 			for _, a := range known {
 				if strings.Contains(text, a.Domain) && a.Pattern.MatchString(text) {
-					f := cause{rule: namesOldCluster, severity: c.unlessPlanned(), subject: a.Is,
+					f := cause{rule: namesOldCluster, severity: unlessPlanned(c), subject: a.Is,
 						message: fmt.Sprintf("{} has %s in %s, and each new cluster gets another", a.Is, field()),
 						fix:     "If it is that of this cluster, remove it, and let the program look it up."}
 					together[f] = append(together[f], it)

@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
@@ -32,7 +33,7 @@ type Need struct {
 }
 
 // assume removes the findings that are needs, and returns each need once.
-func (c *checker) assume() (needs []Need) {
+func assume(c *checker) (needs []Need) {
 	if c.in.Assume == nil {
 		return nil
 	}
@@ -40,7 +41,7 @@ func (c *checker) assume() (needs []Need) {
 		needs = append(needs, Need{What: "OpenShift"})
 	}
 	c.found = slices.DeleteFunc(c.found, func(f Finding) bool {
-		need := cmp.Or(c.neededKey(f), c.neededByTool(f), c.neededFromPlatform(f))
+		need := cmp.Or(neededKey(c, f), neededByTool(c, f), neededFromPlatform(c, f))
 		if need.What != "" && !slices.Contains(needs, need) {
 			needs = append(needs, need)
 		}
@@ -61,18 +62,18 @@ func object(id manifests.ID, why string) Need {
 }
 
 // neededKey covers the keys that decrypt the repository. A key that was given and does not fit stays an error.
-func (c *checker) neededKey(f Finding) Need {
+func neededKey(c *checker, f Finding) Need {
 	decrypts := func(it *item) bool {
-		return it.in(secretKind, nested.String(it.spec, "decryption", "secretRef", "name")) == f.missing
+		return it.Beside(index.Secret, nested.String(it.Spec, "decryption", "secretRef", "name")) == f.missing
 	}
 	switch {
-	case f.Rule == "sops-key" && len(c.sopsKeys().Names()) == 0:
+	case f.Rule == "sops-key" && len(sopsKeys(c).Names()) == 0:
 		return someSOPSKey
 	case f.Rule == "sealed-secrets-key" && f.Subject == sealedSecretsName:
 		return Need{What: "the key of Sealed Secrets from the present cluster", Key: true}
-	case f.Rule == "missing-secret" && slices.ContainsFunc(c.byKind[fluxKind], decrypts):
+	case f.Rule == "missing-secret" && slices.ContainsFunc(c.OfKind(fluxKind), decrypts):
 		need := object(f.missing, "with the key for SOPS")
-		need.Key = slices.ContainsFunc(c.items, func(it *item) bool { return it.raw["sops"] != nil })
+		need.Key = slices.ContainsFunc(c.Items, func(it *item) bool { return it.Raw["sops"] != nil })
 		return need
 	}
 	return Need{}
@@ -84,30 +85,30 @@ var (
 )
 
 // neededByTool covers Flux and Argo CD, and what is created when they are installed.
-func (c *checker) neededByTool(f Finding) Need {
+func neededByTool(c *checker, f Finding) Need {
 	switch id := f.missing; {
 	case f.Rule == "missing-definition" && (f.Subject == fluxTool.name || f.Subject == argoTool.name):
 		return Need{What: f.Subject}
-	case f.Rule == "missing-definition" && f.Object.Group == fluxInstanceKind.Group && len(c.byKind[fluxInstanceKind]) > 0:
+	case f.Rule == "missing-definition" && f.Object.Group == fluxInstanceKind.Group && len(c.OfKind(fluxInstanceKind)) > 0:
 		return Need{What: "the Flux Operator"}
-	case f.Rule == "missing-namespace" && c.toolIn(id.Name) != "":
-		return object(id, "for "+c.toolIn(id.Name))
-	case f.Rule == "missing-service-account" && toolAccount.MatchString(id.Name) && c.toolIn(id.Namespace) != "":
-		return object(id, "which comes with "+c.toolIn(id.Namespace))
-	case f.Rule == "missing-secret" && c.readsRoot(id):
+	case f.Rule == "missing-namespace" && toolIn(c, id.Name) != "":
+		return object(id, "for "+toolIn(c, id.Name))
+	case f.Rule == "missing-service-account" && toolAccount.MatchString(id.Name) && toolIn(c, id.Namespace) != "":
+		return object(id, "which comes with "+toolIn(c, id.Namespace))
+	case f.Rule == "missing-secret" && readsRoot(c, id):
 		return object(id, "with which Flux reads this repository")
 	}
 	return Need{}
 }
 
 // toolIn returns the tool whose own namespace this is, or "".
-func (c *checker) toolIn(namespace string) string {
-	for _, it := range c.items {
+func toolIn(c *checker, namespace string) string {
+	for _, it := range c.Items {
 		switch {
-		case it.id.Namespace != namespace:
-		case it.is(fluxInstanceKind), namespace == flux.Bootstrap && flux.Owns(it.id.GroupKind()):
+		case it.ID.Namespace != namespace:
+		case it.Is(fluxInstanceKind), namespace == flux.Bootstrap && flux.Owns(it.ID.GroupKind()):
 			return fluxTool.name
-		case (it.is(applicationKind) || it.is(applicationSetKind)) && argoNamespace.MatchString(namespace):
+		case (it.Is(applicationKind) || it.Is(applicationSetKind)) && argoNamespace.MatchString(namespace):
 			return argoTool.name
 		}
 	}
@@ -115,13 +116,13 @@ func (c *checker) toolIn(namespace string) string {
 }
 
 // readsRoot reports whether a Secret has the credentials with which Flux first reads the repository. They cannot be in it.
-func (c *checker) readsRoot(secret manifests.ID) bool {
-	for _, it := range c.items {
+func readsRoot(c *checker, secret manifests.ID) bool {
+	for _, it := range c.Items {
 		switch {
-		case it.id.Namespace != secret.Namespace:
-		case it.is(fluxInstanceKind) && nested.String(it.spec, "sync", "pullSecret") == secret.Name:
+		case it.ID.Namespace != secret.Namespace:
+		case it.Is(fluxInstanceKind) && nested.String(it.Spec, "sync", "pullSecret") == secret.Name:
 			return true
-		case it.id.Group == sourceGroup && nested.String(it.spec, "secretRef", "name") == secret.Name && c.rootSource(it):
+		case it.ID.Group == sourceGroup && nested.String(it.Spec, "secretRef", "name") == secret.Name && rootSource(c, it):
 			return true
 		}
 	}
@@ -129,21 +130,22 @@ func (c *checker) readsRoot(secret manifests.ID) bool {
 }
 
 // rootSource reports whether a source is that of flux bootstrap, or of a Kustomization that syncs a state path.
-func (c *checker) rootSource(source *item) bool {
-	return source.id.Name == flux.Bootstrap || slices.ContainsFunc(c.byKind[fluxKind], func(k *item) bool {
-		syncs := func(u manifests.Unit) bool { return u.Name == path.Clean("./"+nested.String(k.spec, "path")) }
-		return nested.String(k.spec, "sourceRef", "name") == source.id.Name && slices.ContainsFunc(c.in.Units, syncs)
+func rootSource(c *checker, source *item) bool {
+	return source.ID.Name == flux.Bootstrap || slices.ContainsFunc(c.OfKind(fluxKind), func(k *item) bool {
+		syncs := func(u manifests.Unit) bool { return u.Name == path.Clean("./"+nested.String(k.Spec, "path")) }
+		return nested.String(k.Spec, "sourceRef", "name") == source.ID.Name && slices.ContainsFunc(c.in.Units, syncs)
 	})
 }
 
 // neededFromPlatform covers what clouds and distributions install, and what the user has named.
-func (c *checker) neededFromPlatform(f Finding) Need {
+func neededFromPlatform(c *checker, f Finding) Need {
 	id, platform := f.missing, ""
 	switch f.Rule {
 	case "default-storage-class":
 		return Need{What: "a default StorageClass"}
 	case "missing-definition":
-		if platform = kinds.PlatformWith(c.groupsOf, f.Object.Group); platform != "" {
+		groups := func(p kinds.Platform) []string { return groupsOf(c, p) }
+		if platform = kinds.PlatformWith(groups, f.Object.Group); platform != "" {
 			return Need{What: "the kinds of " + f.Object.Group + ", which come with " + platform}
 		}
 	case "missing-namespace":
@@ -164,13 +166,13 @@ func (c *checker) neededFromPlatform(f Finding) Need {
 }
 
 // groupsOf returns the API groups that a cluster of these manifests gets from a platform.
-func (c *checker) groupsOf(p kinds.Platform) []string {
+func groupsOf(c *checker, p kinds.Platform) []string {
 	sign := func(it *item) bool {
-		return contains(p.Groups, it.id.Group) ||
-			contains(p.Namespaces, it.id.Namespace) ||
-			contains(p.StorageClasses, nested.String(it.spec, "storageClassName"))
+		return contains(p.Groups, it.ID.Group) ||
+			contains(p.Namespaces, it.ID.Namespace) ||
+			contains(p.StorageClasses, nested.String(it.Spec, "storageClassName"))
 	}
-	if slices.ContainsFunc(c.items, sign) {
+	if slices.ContainsFunc(c.Items, sign) {
 		return slices.Concat(p.Groups, p.AlsoGroups)
 	}
 	return p.Groups

@@ -2,10 +2,10 @@ package lint
 
 import (
 	"fmt"
-
-	"k8s.io/apimachinery/pkg/runtime/schema"
+	"slices"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // backend is a Service and the workloads behind it.
@@ -17,16 +17,17 @@ type backend struct {
 
 // backendOf resolves a reference to a Service. The text describes the problem. It is empty if
 // there is none or if it is unknown.
-func (c *checker) backendOf(ref map[string]any) (backend, string) {
+func backendOf(c *checker, ref map[string]any) (backend, string) {
 	namespace, name := nested.String(ref, "namespace"), nested.String(ref, "name")
-	b := backend{namespace: namespace, service: c.find(serviceKind, namespace, name)}
+	service, behind := c.Backend(ref)
+	b := backend{namespace: namespace, service: service}
 	if name == "" || namespace == "" {
 		return b, ""
 	}
 	if b.service == nil {
 		return b, fmt.Sprintf("Service %s/%s, which is missing", namespace, name)
 	}
-	b.workloads = c.behind(b.service)
+	b.workloads = slices.DeleteFunc(behind, func(w *workload) bool { return !plainPods(w.Item) })
 	if len(b.workloads) == 0 && !c.selfMade(b.service) && c.podMaker(namespace) == nil {
 		return b, fmt.Sprintf("Service %s/%s, which selects no pods", namespace, name)
 	}
@@ -34,21 +35,21 @@ func (c *checker) backendOf(ref map[string]any) (backend, string) {
 }
 
 // apiServices finds APIServices without a backend.
-func (c *checker) apiServices() {
-	for _, it := range c.byKind[apiServiceKind] {
-		ref := nested.Map(it.spec, "service")
+func apiServices(c *checker) {
+	for _, it := range c.OfKind(index.APIService) {
+		ref := nested.Map(it.Spec, "service")
 		if ref == nil {
 			continue
 		}
-		if b, problem := c.backendOf(ref); problem != "" {
-			c.report(it, finding{rule: "apiservice-without-backend", by: c.unless(b),
-				message: fmt.Sprintf("%s is answered through %s", it.id, problem)})
+		if b, problem := backendOf(c, ref); problem != "" {
+			c.report(it, finding{rule: "apiservice-without-backend", by: mayBringBackend(c, b),
+				message: fmt.Sprintf("%s is answered through %s", it.ID, problem)})
 		}
 	}
 }
 
-// unless returns the objects that were not rendered and could contain the missing backend.
-func (c *checker) unless(b backend) []*item {
+// mayBringBackend returns the objects that were not rendered and could contain the missing backend.
+func mayBringBackend(c *checker, b backend) []*item {
 	if b.service != nil {
 		return nil
 	}
@@ -57,17 +58,15 @@ func (c *checker) unless(b backend) []*item {
 
 // conversions finds CustomResourceDefinitions whose conversion webhook has no backend. Objects
 // that are not written in the storage version cannot be read then.
-func (c *checker) conversions() {
-	for _, it := range c.byKind[definitionKind] {
-		if nested.String(it.spec, "conversion", "strategy") != "Webhook" {
+func conversions(c *checker) {
+	for _, it := range c.OfKind(index.CRD) {
+		if nested.String(it.Spec, "conversion", "strategy") != "Webhook" {
 			continue
 		}
-		ref := nested.Map(it.spec, "conversion", "webhook", "clientConfig", "service")
-		if b, problem := c.backendOf(ref); ref != nil && problem != "" {
-			c.report(it, finding{rule: "conversion-without-backend", by: c.unless(b),
-				message: fmt.Sprintf("%s is converted between versions through %s", it.id, problem)})
+		ref := nested.Map(it.Spec, "conversion", "webhook", "clientConfig", "service")
+		if b, problem := backendOf(c, ref); ref != nil && problem != "" {
+			c.report(it, finding{rule: "conversion-without-backend", by: mayBringBackend(c, b),
+				message: fmt.Sprintf("%s is converted between versions through %s", it.ID, problem)})
 		}
 	}
 }
-
-var webhookKinds = []schema.GroupKind{mutatingKind, validatingKind}

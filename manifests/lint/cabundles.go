@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -29,16 +29,16 @@ type callee struct {
 
 // caBundles reports the dates of the caBundle fields. It returns the callees that a new cluster needs and
 // whose certificates no program replaces.
-func (c *checker) caBundles() (fixed []callee) {
-	for _, to := range c.callees() {
+func caBundles(c *checker) (fixed []callee) {
+	for _, to := range callees(c) {
 		dates := expiry.Value(to.field, expiry.Decoded(nested.String(to.config, "caBundle")))
-		if len(dates) == 0 || kinds.InjectsCA(to.of.annotations) {
+		if len(dates) == 0 || kinds.InjectsCA(to.of.Annotations) {
 			continue
 		}
 		service := nested.Map(to.config, "service")
-		to.backend, _ = c.backendOf(service)
+		to.backend, _ = backendOf(c, service)
 		to.host = nested.String(service, "name") + "." + to.backend.namespace + ".svc"
-		replaced, maybe := c.replaces(to)
+		replaced, maybe := replaces(c, to)
 		if replaced {
 			continue
 		}
@@ -46,49 +46,47 @@ func (c *checker) caBundles() (fixed []callee) {
 		switch {
 		case maybe:
 			detail = "; a controller may replace it"
-		case to.needed && to.of.dispensable() == "":
+		case to.needed && images.Dispensable(to.of.Object) == "":
 			after, detail = Error, "; the API server needs it to call "+to.name
 			fixed = append(fixed, to)
 		}
 		for _, d := range dates {
 			d.Pointer = to.pointer
-			c.dated(to.of, to.of.id.String(), d, after, detail)
+			dated(c, to.of, to.of.ID.String(), d, after, detail)
 		}
 	}
 	return fixed
 }
 
-func (c *checker) callees() (all []callee) {
-	for _, gk := range webhookKinds {
-		for _, it := range c.byKind[gk] {
-			for i, w := range nested.Maps(it.raw, "webhooks") {
-				all = append(all, callee{of: it, name: "webhook " + nested.String(w, "name"), config: nested.Map(w, "clientConfig"),
-					field: fmt.Sprintf("webhooks.%d.clientConfig.caBundle", i), pointer: fmt.Sprintf("/webhooks/%d/clientConfig/caBundle", i),
-					needed: nested.String(w, "failurePolicy") != "Ignore" && len(nested.Maps(w, "rules")) > 0})
-			}
+func callees(c *checker) (all []callee) {
+	for _, it := range c.OfKind(index.MutatingWebhooks, index.ValidatingWebhooks) {
+		for i, w := range nested.Maps(it.Raw, "webhooks") {
+			all = append(all, callee{of: it, name: "webhook " + nested.String(w, "name"), config: nested.Map(w, "clientConfig"),
+				field: fmt.Sprintf("webhooks.%d.clientConfig.caBundle", i), pointer: fmt.Sprintf("/webhooks/%d/clientConfig/caBundle", i),
+				needed: nested.String(w, "failurePolicy") != "Ignore" && len(nested.Maps(w, "rules")) > 0})
 		}
 	}
-	for _, it := range c.byKind[apiServiceKind] {
-		if nested.Map(it.spec, "service") != nil && !nested.Bool(it.spec, "insecureSkipTLSVerify") {
+	for _, it := range c.OfKind(index.APIService) {
+		if nested.Map(it.Spec, "service") != nil && !nested.Bool(it.Spec, "insecureSkipTLSVerify") {
 			all = append(all, callee{
 				of:      it,
-				name:    "the API " + it.id.Name,
-				config:  it.spec,
+				name:    "the API " + it.ID.Name,
+				config:  it.Spec,
 				field:   "spec.caBundle",
 				pointer: "/spec/caBundle",
 				needed:  true,
 			})
 		}
 	}
-	for _, it := range c.byKind[definitionKind] {
-		if nested.String(it.spec, "conversion", "strategy") == "Webhook" {
+	for _, it := range c.OfKind(index.CRD) {
+		if nested.String(it.Spec, "conversion", "strategy") == "Webhook" {
 			all = append(all, callee{
 				of:      it,
-				name:    "the conversion webhook of " + it.id.Name,
-				config:  nested.Map(it.spec, "conversion", "webhook", "clientConfig"),
+				name:    "the conversion webhook of " + it.ID.Name,
+				config:  nested.Map(it.Spec, "conversion", "webhook", "clientConfig"),
 				field:   "spec.conversion.webhook.clientConfig.caBundle",
 				pointer: "/spec/conversion/webhook/clientConfig/caBundle",
-				needed:  c.converted(it),
+				needed:  converted(c, it),
 			})
 		}
 	}
@@ -96,44 +94,43 @@ func (c *checker) callees() (all []callee) {
 }
 
 // converted reports whether an object has another version than the one that its CRD stores.
-func (c *checker) converted(crd *item) bool {
-	objects := c.byKind[schema.GroupKind{Group: nested.String(crd.spec, "group"), Kind: nested.String(crd.spec, "names", "kind")}]
-	return slices.ContainsFunc(nested.Maps(crd.spec, "versions"), func(v map[string]any) bool {
-		otherVersion := func(it *item) bool { return it.gvk.Version != nested.String(v, "name") }
-		return nested.Bool(v, "storage") && slices.ContainsFunc(objects, otherVersion)
+func converted(c *checker, crd *item) bool {
+	return slices.ContainsFunc(c.CRDs, func(d *index.Definition) bool {
+		otherVersion := func(it *item) bool { return it.GVK.Version != d.Storage }
+		return d.By == crd && d.Storage != "" && slices.ContainsFunc(c.OfKind(d.Kind), otherVersion)
 	})
 }
 
 // replaces reports whether a program replaces a caBundle, surely or maybe. Flux and cert-manager may
 // write all such objects but replace nothing unless asked, so general rights count only in the namespace of the backend.
-func (c *checker) replaces(to callee) (surely, maybe bool) {
-	id := to.of.id
+func replaces(c *checker, to callee) (surely, maybe bool) {
+	id := to.of.ID
 	resource := strings.ToLower(id.Kind) + "s"
-	near := c.rolesOf(to.backend.namespace)
-	for _, role := range c.byKind[clusterRoleKind] {
-		for _, r := range nested.Maps(role.raw, "rules") {
+	near := rolesOf(c, to.backend.namespace)
+	for _, role := range c.OfKind(index.ClusterRole) {
+		for _, r := range nested.Maps(role.Raw, "rules") {
 			resources, names := nested.Strings(r, "resources"), nested.Strings(r, "resourceNames")
 			mayWrite := contains(nested.Strings(r, "verbs"), "update", "patch", "*")
 			if !mayWrite || !contains(nested.Strings(r, "apiGroups"), id.Group, "*") || !contains(resources, resource, "*") {
 				continue
 			}
-			general := len(names) == 0 && near[role.id.Name]
+			general := len(names) == 0 && near[role.ID.Name]
 			if contains(names, id.Name) || general && contains(resources, resource) {
 				return true, true
 			}
 			maybe = maybe || general
 		}
 	}
-	return false, maybe || near["cluster-admin"] || c.brings(to.backend.namespace) != nil || c.inArguments(id.Name)
+	return false, maybe || near["cluster-admin"] || c.brings(to.backend.namespace) != nil || inArguments(c, id.Name)
 }
 
 // rolesOf returns the ClusterRoles of the ServiceAccounts in a namespace.
-func (c *checker) rolesOf(namespace string) map[string]bool {
+func rolesOf(c *checker, namespace string) map[string]bool {
 	roles := map[string]bool{}
-	for _, binding := range c.byKind[clusterBindingKind] {
-		for _, s := range nested.Maps(binding.raw, "subjects") {
+	for _, binding := range c.OfKind(index.ClusterRoleBinding) {
+		for _, s := range nested.Maps(binding.Raw, "subjects") {
 			if nested.String(s, "kind") == "ServiceAccount" && nested.String(s, "namespace") == namespace {
-				roles[nested.String(binding.raw, "roleRef", "name")] = true
+				roles[nested.String(binding.Raw, "roleRef", "name")] = true
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -17,19 +18,19 @@ import (
 // default namespace of the references. For a cluster-scoped object, this is the namespace of
 // its operator.
 func (s *state) credentialsOf(it *item) (namespace string, reads bool) {
-	facts := it.facts()
+	facts := it.Facts()
 	if !facts.ReadsSecrets {
 		return "", false
 	}
-	if it.id.Namespace != "" {
-		return it.id.Namespace, true
+	if it.ID.Namespace != "" {
+		return it.ID.Namespace, true
 	}
 	if facts.SecretsBeside == nil {
 		return "", true // the references contain the namespace
 	}
 	for _, w := range s.workloads {
-		if w.runs(&kinds.Controller{Images: facts.SecretsBeside}) {
-			return w.id.Namespace, true
+		if runs(w, &kinds.Controller{Images: facts.SecretsBeside}) {
+			return w.ID.Namespace, true
 		}
 	}
 	return "", false
@@ -59,7 +60,7 @@ func (r reader) credentials(value any, field, namespace string) {
 	}
 	for _, key := range slices.Sorted(maps.Keys(part)) {
 		if name, ok := part[key].(string); ok && key == "secretName" && last == "ca" {
-			r.add(secretKind, namespace, name, "its "+field+" signs with", soft)
+			r.add(index.Secret, namespace, name, "its "+field+" signs with", soft)
 			continue
 		}
 		r.credentials(part[key], field+"."+key, namespace)
@@ -76,5 +77,5 @@ func holder(part map[string]any, field string) (schema.GroupKind, bool) {
 	if strings.Contains(lower, "configmap") || strings.EqualFold(nested.String(part, "type"), "ConfigMap") {
 		return configMapKind, true
 	}
-	return secretKind, true
+	return index.Secret, true
 }

@@ -19,14 +19,6 @@ type Expiry struct {
 	Origin  manifests.Origin `json:"origin,omitzero"`
 }
 
-// expires records an expiry of an object, unless its annotation suppresses the rule.
-func (c *checker) expires(it *item, e Expiry) {
-	if !it.ignores(e.Rule) {
-		e.Subject, e.Origin = c.in.Private.Scrub(e.Subject), it.Origin
-		c.expiries = append(c.expiries, e)
-	}
-}
-
 // byDate sorts the expiries and keeps one for each date and subject.
 func byDate(all []Expiry) []Expiry {
 	compare := func(a, b Expiry) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Subject, b.Subject)) }

@@ -9,6 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -40,87 +41,87 @@ func expiryRule(d expiry.Date) string {
 
 // Unsuppressed removes the dates that the keys.AnnotationLintIgnore of their object suppresses.
 func Unsuppressed(dates []expiry.Date, annotations map[string]string) []expiry.Date {
-	it := &item{annotations: annotations}
-	return slices.DeleteFunc(dates, func(d expiry.Date) bool { return it.ignores(expiryRule(d)) })
+	it := &item{Annotations: annotations}
+	return slices.DeleteFunc(dates, func(d expiry.Date) bool { return ignores(it, expiryRule(d)) })
 }
 
 // expiring reports the dates in the objects, in the bootstrap Secrets and in the SealedSecrets that
 // could be opened.
-func (c *checker) expiring() {
+func expiring(c *checker) {
 	if c.in.Now.IsZero() {
 		return
 	}
-	served := c.caBundles()
+	served := caBundles(c)
 	rendered := map[manifests.ID]bool{}
 	for _, u := range c.in.Units {
 		rendered[u.Definition] = !u.Delegated()
 	}
-	for _, it := range c.items {
+	for _, it := range c.Items {
 		if it.NeverWritten() {
 			continue
 		}
-		c.stated(it, it.id.String())
+		stated(c, it, it.ID.String())
 		switch {
-		case it.is(definitionKind), it.is(apiServiceKind), it.is(mutatingKind), it.is(validatingKind): // see caBundles
-		case rendered[it.id]: // the values of a release are found in its objects
-		case it.is(sealedSecretKind):
-			c.content(it, it.id.String(), it.in(secretKind, it.id.Name), expiry.Data(c.unsealed[it]), served)
-		case !c.sealingKey(it):
-			c.content(it, it.id.String(), it.id, expiry.Object(it.raw), served)
+		case it.Is(index.CRD), it.Is(index.APIService), it.Is(index.MutatingWebhooks), it.Is(index.ValidatingWebhooks): // see caBundles
+		case rendered[it.ID]: // the values of a release are found in its objects
+		case it.Is(sealedSecretKind):
+			datesIn(c, it, it.ID.String(), it.Beside(index.Secret, it.ID.Name), expiry.Data(c.unsealed[it]), served)
+		case !sealingKey(c, it):
+			datesIn(c, it, it.ID.String(), it.ID, expiry.Object(it.Raw), served)
 		}
 	}
 	for _, s := range c.in.Given {
 		it := givenItem(s)
-		c.stated(it, "bootstrap "+it.id.String())
-		if !c.sealingKey(it) {
-			c.content(it, "bootstrap "+it.id.String(), it.id, expiry.Data(s.Data), served)
+		stated(c, it, "bootstrap "+it.ID.String())
+		if !sealingKey(c, it) {
+			datesIn(c, it, "bootstrap "+it.ID.String(), it.ID, expiry.Data(s.Data), served)
 		}
 	}
 }
 
 // givenItem returns the name and the metadata of a bootstrap Secret.
 func givenItem(s gitops.BootstrapSecret) *item {
-	return &item{id: manifests.ID{Kind: s.Kind, Namespace: s.Namespace, Name: s.Name}, labels: s.Labels, annotations: s.Annotations}
+	return &item{ID: manifests.ID{Kind: s.Kind, Namespace: s.Namespace, Name: s.Name}, Labels: s.Labels, Annotations: s.Annotations}
 }
 
 // stated reports the date in the annotation of an object.
-func (c *checker) stated(it *item, name string) {
-	dates, err := expiry.Stated(it.annotations)
+func stated(c *checker, it *item, name string) {
+	dates, err := expiry.Stated(it.Annotations)
 	if err != nil {
 		c.report(it, finding{rule: credentialExpiry, subject: keys.AnnotationExpires, message: fmt.Sprintf("%s: %v", name, err),
 			why: "Refloat cannot warn before the credential expires.", fix: "Fix the annotation."})
 	}
 	for _, d := range dates {
-		c.dated(it, name, d, Warning, "")
+		dated(c, it, name, d, Warning, "")
 	}
 }
 
-// content reports the dates in an object, which is called id on the cluster. What happens after such a
+// datesIn reports the dates in an object, which is called id on the cluster. What happens after such a
 // date depends on the program that reads it, so it is an error only for a backend of the API server.
-func (c *checker) content(it *item, name string, id manifests.ID, dates []expiry.Date, served []callee) {
-	if len(dates) == 0 || c.renewed(it, id) {
+func datesIn(c *checker, it *item, name string, id manifests.ID, dates []expiry.Date, served []callee) {
+	if len(dates) == 0 || renewed(c, it, id) {
 		return
 	}
 	for _, d := range dates {
-		at := slices.IndexFunc(served, func(s callee) bool { return d.Serves(s.host) && c.mounts(s.backend, id) })
+		at := slices.IndexFunc(served, func(s callee) bool { return d.Serves(s.host) && mounts(c, s.backend, id) })
 		if at < 0 {
-			c.dated(it, name, d, Warning, "")
+			dated(c, it, name, d, Warning, "")
 		} else {
-			c.dated(it, name, d, Error, "; "+served[at].name+" answers with it")
+			dated(c, it, name, d, Error, "; "+served[at].name+" answers with it")
 		}
 	}
 }
 
 // mounts reports whether the pods of a backend use a Secret or ConfigMap.
-func (c *checker) mounts(b backend, id manifests.ID) bool {
+func mounts(c *checker, b backend, id manifests.ID) bool {
 	return slices.ContainsFunc(c.refs, func(r reference) bool {
-		return r.to == id && slices.ContainsFunc(b.workloads, func(w *workload) bool { return w.item == r.from })
+		return r.to == id && slices.ContainsFunc(b.workloads, func(w *workload) bool { return w.Item == r.from })
 	})
 }
 
 // renewed reports whether a controller replaces the content of a Secret or ConfigMap.
-func (c *checker) renewed(it *item, id manifests.ID) bool {
-	if c.produced.made[id] || c.produced.granted[id] || kinds.InjectsCA(it.annotations) {
+func renewed(c *checker, it *item, id manifests.ID) bool {
+	if c.produced.made[id] || c.produced.granted[id] || kinds.InjectsCA(it.Annotations) {
 		return true
 	}
 	maker, made := c.produced.Maker(id)
@@ -128,7 +129,7 @@ func (c *checker) renewed(it *item, id manifests.ID) bool {
 }
 
 // dated records a date, and reports it if it is near or has passed. after is the severity after the date.
-func (c *checker) dated(it *item, name string, d expiry.Date, after Severity, detail string) {
+func dated(c *checker, it *item, name string, d expiry.Date, after Severity, detail string) {
 	if gitops.Generated(it.Object, d.Pointer) {
 		return // each rebuild gets a new one
 	}

@@ -136,16 +136,16 @@ func Encrypted(objects []manifests.Object) string {
 	return "encrypted, so only names and keys were checked: " + text.List(names, 5, ", ")
 }
 
-// faults adds the faults of files as findings.
-func (c *checker) faults() {
+// fileFaults adds the faults of files as findings.
+func fileFaults(c *checker) {
 	for _, f := range c.in.Faults {
 		name := cmp.Or(f.Rule, "invalid-manifest")
-		if f.Fetch != nil && c.mirroredAddress(f.Fetch.URL) {
+		if f.Fetch != nil && mirroredAddress(c, f.Fetch.URL) {
 			name = NotChecked // lint does not have the credentials of a plan's mirror
 		}
 		r := rule(name)
 		switch {
-		case name == "missing-dependency" && slices.ContainsFunc(c.items, func(it *item) bool {
+		case name == "missing-dependency" && slices.ContainsFunc(c.Items, func(it *item) bool {
 			return it.Origin.File == f.File && len(fluxDependencies(it)) > 0
 		}):
 			continue // dependsOn reports it with the object

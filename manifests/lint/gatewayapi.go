@@ -11,16 +11,16 @@ import (
 
 // refusedDefinitions reports CRDs that the admission policy of Gateway API refuses. Refloat creates them
 // before the policy takes effect, but Flux applies them again.
-func (c *checker) refusedDefinitions(graph *order.Graph) {
+func refusedDefinitions(c *checker, graph *order.Graph) {
 	for _, r := range graph.Refusals {
-		crd, policy, binding := c.byID[r.Definition], c.byID[r.Policy], c.byID[r.Binding]
+		crd, policy, binding := c.Get(r.Definition), c.Get(r.Policy), c.Get(r.Binding)
 		if crd == nil || policy == nil || binding == nil {
 			continue
 		}
-		f := finding{rule: "refused-definition", subject: policy.id.Name,
+		f := finding{rule: "refused-definition", subject: policy.ID.Name,
 			message: fmt.Sprintf("ValidatingAdmissionPolicy %s (%s) refuses this CRD with the bundle version %q",
-				policy.id.Name, policy.Origin, crd.annotations[gatewayKind.Group+"/bundle-version"])}
-		if c.appliedByFlux(crd) && !narrowed(policy, binding) {
+				policy.ID.Name, policy.Origin, crd.Annotations[gatewayKind.Group+"/bundle-version"])}
+		if appliedByFlux(c, crd) && !narrowed(policy, binding) {
 			f.message += ", so Flux cannot apply " + crd.Origin.Unit
 		} else {
 			f.severity, f.message = Warning, f.message+"; Refloat creates the CRD first, but applying it again fails"
@@ -30,8 +30,8 @@ func (c *checker) refusedDefinitions(graph *order.Graph) {
 }
 
 // appliedByFlux reports whether a Flux Kustomization applies the object on a new cluster.
-func (c *checker) appliedByFlux(it *item) bool {
-	ssa := it.annotations["kustomize.toolkit.fluxcd.io/ssa"] // its values can keep Flux from applying it again
+func appliedByFlux(c *checker, it *item) bool {
+	ssa := it.Annotations["kustomize.toolkit.fluxcd.io/ssa"] // its values can keep Flux from applying it again
 	return ssa == "" && c.uninstalled(fluxKind) == nil && slices.ContainsFunc(c.in.Units, func(u manifests.Unit) bool {
 		return u.Name == it.Origin.Unit && u.Definition.GroupKind() == fluxKind
 	})
@@ -39,10 +39,10 @@ func (c *checker) appliedByFlux(it *item) bool {
 
 // narrowed reports whether the policy or its binding was changed to exempt some objects.
 func narrowed(policy, binding *item) bool {
-	for _, match := range []map[string]any{nested.Map(policy.spec, "matchConstraints"), nested.Map(binding.spec, "matchResources")} {
+	for _, match := range []map[string]any{nested.Map(policy.Spec, "matchConstraints"), nested.Map(binding.Spec, "matchResources")} {
 		if len(nested.Map(match, "objectSelector")) > 0 || match["excludeResourceRules"] != nil {
 			return true
 		}
 	}
-	return policy.spec["matchConditions"] != nil
+	return policy.Spec["matchConditions"] != nil
 }

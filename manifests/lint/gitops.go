@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -21,36 +22,36 @@ const (
 
 // gitopsReferences adds the references of Flux objects.
 func gitopsReferences(r reader) {
-	if r.from.is(flux.GeneratorKind) {
-		for _, source := range nested.Maps(r.from.spec, "sources") {
+	if r.from.Is(flux.GeneratorKind) {
+		for _, source := range nested.Maps(r.from.Spec, "sources") {
 			r.source(source)
 		}
 	}
-	if !strings.HasSuffix(r.from.id.Group, ".toolkit.fluxcd.io") {
+	if !strings.HasSuffix(r.from.ID.Group, ".toolkit.fluxcd.io") {
 		return
 	}
-	spec := r.from.spec
+	spec := r.from.Spec
 	r.source(nested.Map(spec, "sourceRef"))
 	r.source(nested.Map(spec, "chartRef"))
 	r.source(nested.Map(spec, "chart", "spec", "sourceRef"))
-	for _, source := range []map[string]any{spec, flux.InlineSource(r.from.raw)} {
+	for _, source := range []map[string]any{spec, flux.InlineSource(r.from.Raw)} {
 		for _, key := range []string{"secretRef", "certSecretRef", "proxySecretRef"} {
-			r.local(secretKind, nested.String(source, key, "name"), "it connects with", running)
+			r.local(index.Secret, nested.String(source, key, "name"), "it connects with", running)
 		}
 		for _, key := range []string{"secretRef", "trustedRootSecretRef"} {
-			r.local(secretKind, nested.String(source, "verify", key, "name"), "it verifies signatures with", running)
+			r.local(index.Secret, nested.String(source, "verify", key, "name"), "it verifies signatures with", running)
 		}
 	}
-	r.local(secretKind, nested.String(spec, "kubeConfig", "secretRef", "name"), "it connects with", running)
-	r.local(secretKind, nested.String(spec, "decryption", "secretRef", "name"), "it decrypts with")
+	r.local(index.Secret, nested.String(spec, "kubeConfig", "secretRef", "name"), "it connects with", running)
+	r.local(index.Secret, nested.String(spec, "decryption", "secretRef", "name"), "it decrypts with")
 	for _, v := range append(nested.Maps(spec, "valuesFrom"), nested.Maps(spec, "postBuild", "substituteFrom")...) {
 		gk := schema.GroupKind{Kind: nested.String(v, "kind")}
-		if gk == secretKind || gk == configMapKind {
+		if gk == index.Secret || gk == configMapKind {
 			r.local(gk, nested.String(v, "name"), "it takes values from", optionally(nested.Bool(v, "optional")))
 		}
 	}
-	if r.from.is(fluxKind) || r.from.is(helmReleaseKind) {
-		r.local(accountKind, nested.String(spec, "serviceAccountName"), "it is applied as", running)
+	if r.from.Is(fluxKind) || r.from.Is(helmReleaseKind) {
+		r.local(index.ServiceAccount, nested.String(spec, "serviceAccountName"), "it is applied as", running)
 	}
 }
 
@@ -58,40 +59,40 @@ func (r reader) source(ref map[string]any) {
 	kind := nested.String(ref, "kind")
 	group, _, _ := strings.Cut(cmp.Or(nested.String(ref, "apiVersion"), sourceGroup), "/")
 	if kind != "" && group == sourceGroup {
-		sourceNamespace := cmp.Or(nested.String(ref, "namespace"), r.from.id.Namespace)
+		sourceNamespace := cmp.Or(nested.String(ref, "namespace"), r.from.ID.Namespace)
 		r.add(schema.GroupKind{Group: group, Kind: kind}, sourceNamespace, nested.String(ref, "name"), "its source is")
 	}
 }
 
 // fluxDependencies returns the objects in dependsOn of a Flux object.
 func fluxDependencies(it *item) []manifests.ID {
-	if !it.is(fluxKind) && !it.is(helmReleaseKind) {
+	if !it.Is(fluxKind) && !it.Is(helmReleaseKind) {
 		return nil
 	}
 	var out []manifests.ID
-	for _, d := range nested.Maps(it.spec, "dependsOn") {
-		id := it.in(it.id.GroupKind(), nested.String(d, "name"))
-		id.Namespace = cmp.Or(nested.String(d, "namespace"), it.id.Namespace)
+	for _, d := range nested.Maps(it.Spec, "dependsOn") {
+		id := it.Beside(it.ID.GroupKind(), nested.String(d, "name"))
+		id.Namespace = cmp.Or(nested.String(d, "namespace"), it.ID.Namespace)
 		out = append(out, id)
 	}
 	return out
 }
 
-// controllers reports operators that no workload runs although their kinds are defined and
+// missingControllers reports operators that no workload runs although their kinds are defined and
 // used.
-func (c *checker) controllers() {
+func missingControllers(c *checker) {
 	for _, op := range kinds.Controllers() {
 		if !op.Required {
 			continue
 		}
 		var used []*item
-		for _, it := range c.items {
-			if _, defined := c.definitions[it.id.GroupKind()]; defined && op.Handles.Match(it.id.GroupKind()) {
+		for _, it := range c.Items {
+			if _, defined := c.Definition(it.ID.GroupKind()); defined && op.Handles.Match(it.ID.GroupKind()) {
 				used = append(used, it)
 			}
 		}
-		if len(used) > 0 && !slices.ContainsFunc(c.workloads, func(w *workload) bool { return w.runs(op) }) {
-			c.reportAll(used, finding{rule: "missing-controller", subject: op.Name, by: c.brings("", c.waitingFor(used)...),
+		if len(used) > 0 && !slices.ContainsFunc(c.workloads, func(w *workload) bool { return runs(w, op) }) {
+			c.reportAll(used, finding{rule: "missing-controller", subject: op.Name, by: c.brings("", waitingFor(c, used)...),
 				message: fmt.Sprintf("%s is missing, which {} needs", op.Name)})
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -24,10 +25,10 @@ func registryHost(image string) string {
 
 // registries finds images from a registry that the repository itself deploys. A new cluster
 // cannot pull them before the registry runs.
-func (c *checker) registries() {
-	hosts := c.hosts()
+func registries(c *checker) {
+	hosts := servedHosts(c)
 	for _, w := range c.workloads {
-		for _, x := range w.containers() {
+		for _, x := range containers(w) {
 			image := nested.String(x.raw, "image")
 			host := registryHost(image)
 			if host == "" {
@@ -43,14 +44,14 @@ func (c *checker) registries() {
 				f.severity = Warning
 			}
 			f.message = fmt.Sprintf("%s runs image %s, whose registry is served through %s (%s) of the same repository",
-				x.name, image, by.id, by.Origin)
-			c.report(w.item, f)
+				x.name, image, by.ID, by.Origin)
+			c.report(w.Item, f)
 		}
 	}
 }
 
-// hosts returns the host names that the repository serves, with the object that defines each.
-func (c *checker) hosts() map[string]*item {
+// servedHosts returns the host names that the repository serves, with the object that defines each.
+func servedHosts(c *checker) map[string]*item {
 	out := map[string]*item{}
 	add := func(it *item, names ...string) {
 		for _, n := range names {
@@ -59,38 +60,35 @@ func (c *checker) hosts() map[string]*item {
 			}
 		}
 	}
-	for _, it := range c.byKind[ingressKind] {
-		for _, r := range nested.Maps(it.spec, "rules") {
+	for _, it := range c.OfKind(index.Ingress) {
+		for _, r := range nested.Maps(it.Spec, "rules") {
 			add(it, nested.String(r, "host"))
 		}
 	}
-	for _, it := range c.items {
-		add(it, it.facts().Hosts.Strings(it.raw)...)
+	for _, it := range c.Items {
+		add(it, it.Facts().Hosts.Strings(it.Raw)...)
 	}
-	for _, it := range c.byKind[serviceKind] {
-		short := it.id.Name + "." + it.id.Namespace
+	for _, it := range c.OfKind(index.Service) {
+		short := it.ID.Name + "." + it.ID.Namespace
 		add(it, short, short+".svc", short+".svc.cluster.local")
-		add(it, kinds.AnnotatedHosts(it.annotations)...)
+		add(it, kinds.AnnotatedHosts(it.Annotations)...)
 	}
 	return out
 }
 
 // imageNames finds images whose name the kubelet refuses.
-func (c *checker) imageNames() {
+func imageNames(c *checker) {
 	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, OpaqueSecrets: c.in.OpaqueSecrets}) {
-		it, err := c.byID[u.Object], images.CheckName(u.Image)
+		it, err := c.Get(u.Object), images.CheckName(u.Image)
 		if it == nil || err == nil || u.Replaced != "" || strings.HasPrefix(u.Image, render.Ciphertext) {
 			continue
 		}
 		// A finding would take {} for the names of its objects.
 		quoted := strings.ReplaceAll(strconv.Quote(c.in.Private.Scrub(u.Image)), "{}", "{ }")
 		f := finding{rule: "invalid-image", subject: u.In, message: fmt.Sprintf("image %s of %s %v", quoted, u.In, err)}
-		if caveat := cmp.Or(u.Caveat, it.dispensable()); caveat != "" {
+		if caveat := cmp.Or(u.Caveat, images.Dispensable(it.Object)); caveat != "" {
 			f.severity, f.message = Warning, f.message+"; "+caveat
 		}
 		c.report(it, f)
 	}
 }
-
-// dispensable returns why a cluster comes up without the pods of an object; empty if it needs them.
-func (it *item) dispensable() string { return images.Dispensable(it.Object) }

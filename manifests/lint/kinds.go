@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
@@ -44,12 +45,12 @@ func (g groups) report(c *checker) {
 	}
 }
 
-// kinds checks that the API server knows the kind and version of each object.
-func (c *checker) kinds() {
+// unknownKinds checks that the API server knows the kind and version of each object.
+func unknownKinds(c *checker) {
 	all := groups{}
-	for _, it := range c.items {
-		if f, ok := c.kind(it); ok {
-			f.subject = cmp.Or(f.subject, it.gvk.GroupVersion().String()+" "+it.id.Kind)
+	for _, it := range c.Items {
+		if f, ok := kindProblem(c, it); ok {
+			f.subject = cmp.Or(f.subject, it.GVK.GroupVersion().String()+" "+it.ID.Kind)
 			all.add(it, f)
 		}
 	}
@@ -60,21 +61,21 @@ func (c *checker) kinds() {
 	}
 }
 
-// kind returns the problem with the kind, version or scope of an object.
-func (c *checker) kind(it *item) (finding, bool) {
-	gk, version := it.id.GroupKind(), it.gvk.Version
-	if r, ok := c.removalOf(it.gvk); ok && (c.release >= r.in || c.lookup(gk, version) == nil) {
-		return c.removed(it, r)
+// kindProblem returns the problem with the kind, version or scope of an object.
+func kindProblem(c *checker, it *item) (finding, bool) {
+	gk, version := it.ID.GroupKind(), it.GVK.Version
+	if r, ok := removalOf(c, it.GVK); ok && (c.release >= r.in || lookup(gk, version) == nil) {
+		return removedVersion(c, it, r)
 	}
 	if namespaced, ok := c.known[gk]; ok {
 		return scoped(it, namespaced)
 	}
-	if d, ok := c.definitions[gk]; ok {
-		if !slices.Contains(d.served, version) {
+	if d, ok := c.Definition(gk); ok {
+		if !slices.Contains(d.Served, version) {
 			return finding{rule: "version-not-served", message: fmt.Sprintf("version %s of {} is not served: %s (%s) has %s",
-				version, d.by.id, d.by.Origin, cmp.Or(strings.Join(d.served, ", "), "none"))}, true
+				version, d.By.ID, d.By.Origin, cmp.Or(strings.Join(d.Served, ", "), "none"))}, true
 		}
-		return scoped(it, d.namespaced)
+		return scoped(it, d.Namespaced)
 	}
 	if tool := c.uninstalled(gk); tool != nil {
 		return tool.absent(), true
@@ -82,7 +83,7 @@ func (c *checker) kind(it *item) (finding, bool) {
 	k := builtin.Lookup(gk)
 	switch {
 	case k == nil:
-		return c.undefined(it)
+		return undefined(c, it)
 	case !slices.Contains(k.Versions(c.in.Release), version):
 		return finding{
 			rule:    "version-not-served",
@@ -95,28 +96,28 @@ func (c *checker) kind(it *item) (finding, bool) {
 }
 
 // undefined returns the problem with a kind that has no CRD in the manifests.
-func (c *checker) undefined(it *item) (finding, bool) {
-	switch gk, by := it.id.GroupKind(), c.installer(it.id.Group); {
-	case c.aggregated[it.gvk.GroupVersion()]:
+func undefined(c *checker, it *item) (finding, bool) {
+	switch gk, by := it.ID.GroupKind(), c.installer(it.ID.Group); {
+	case c.Aggregated[it.GVK.GroupVersion()] != nil:
 		return finding{}, false
-	case flux.Owns(gk) && len(c.byKind[fluxInstanceKind]) > 0: // the Flux Operator installs it
+	case flux.Owns(gk) && len(c.OfKind(fluxInstanceKind)) > 0: // the Flux Operator installs it
 		return finding{}, false
 	case by != nil:
 		return finding{rule: "missing-definition", severity: Warning, why: "This is a problem only if the CRD is not installed that way.",
-			message: fmt.Sprintf("the CRD of {} is not in the repository; Refloat expects %s to install it", by.id)}, true
+			message: fmt.Sprintf("the CRD of {} is not in the repository; Refloat expects %s to install it", by.ID)}, true
 	}
-	if openshift.Own(it.id.GroupKind()) {
-		return finding{rule: "missing-definition", by: c.definedBy(it.id.Group), message: "the kind of {} exists only on OpenShift",
+	if openshift.Own(it.ID.GroupKind()) {
+		return finding{rule: "missing-definition", by: c.definedBy(it.ID.Group), message: "the kind of {} exists only on OpenShift",
 			fix: "If the cluster runs OpenShift, add " + openshift.ClusterVersion.Group +
 				"/ClusterVersion (cluster-scoped) to spec.knownKinds of the plan."}, true
 	}
 	// If a chart probably has the CRD, one finding for the kind is enough.
-	by := c.definedBy(it.id.Group)
+	by := c.definedBy(it.ID.Group)
 	return finding{rule: "missing-definition", by: by, once: by != nil, message: "the CRD of {} is missing"}, true
 }
 
 // lookup returns a built-in kind if a supported release has this version of it.
-func (c *checker) lookup(gk schema.GroupKind, version string) *builtin.Kind {
+func lookup(gk schema.GroupKind, version string) *builtin.Kind {
 	if k := builtin.Lookup(gk); k != nil && slices.Contains(k.Versions(""), version) {
 		return k
 	}
@@ -125,9 +126,9 @@ func (c *checker) lookup(gk schema.GroupKind, version string) *builtin.Kind {
 
 func scoped(it *item, namespaced bool) (finding, bool) {
 	switch {
-	case namespaced && it.id.Namespace == "":
+	case namespaced && it.ID.Namespace == "":
 		return finding{rule: "namespace-required", subject: "namespace", message: "no namespace is set for {}"}, true
-	case !namespaced && it.id.Namespace != "":
+	case !namespaced && it.ID.Namespace != "":
 		return finding{
 			rule:    "namespace-forbidden",
 			subject: "namespace",
@@ -137,27 +138,27 @@ func scoped(it *item, namespaced bool) (finding, bool) {
 	return finding{}, false
 }
 
-// removed returns the finding for an API version that has been removed, or will be.
-func (c *checker) removed(it *item, r removal) (finding, bool) {
+// removedVersion returns the finding for an API version that has been removed, or will be.
+func removedVersion(c *checker, it *item, r removal) (finding, bool) {
 	fix := fmt.Sprintf("Write it as %s.", r.instead)
 	if r.instead == "" {
 		fix = "Remove it; there is no replacement."
 	}
 	if c.release >= r.in {
-		subject := fmt.Sprintf("apiVersion %s of {}", it.gvk.GroupVersion())
+		subject := fmt.Sprintf("apiVersion %s of {}", it.GVK.GroupVersion())
 		return removedIn(c.release, r.in, finding{rule: "removed-api", fix: fix}, subject, "removed"), true
 	}
 	return finding{rule: "deprecated-api", fix: fix, message: fmt.Sprintf("apiVersion %s of {} will be removed in Kubernetes %s",
-		it.gvk.GroupVersion(), r.in)}, true
+		it.GVK.GroupVersion(), r.in)}, true
 }
 
-// namespaces finds objects in namespaces that nothing creates.
-func (c *checker) namespaces() {
+// missingNamespaces finds objects in namespaces that nothing creates.
+func missingNamespaces(c *checker) {
 	all := groups{}
-	made := c.madeNamespaces()
-	for _, it := range c.items {
-		ns := it.id.Namespace
-		if ns != "" && !builtin.Namespace(ns) && !made[ns] && !c.givenNamespace(ns) && c.uninstalled(it.id.GroupKind()) == nil {
+	made := madeNamespaces(c)
+	for _, it := range c.Items {
+		ns := it.ID.Namespace
+		if ns != "" && !builtin.Namespace(ns) && !made[ns] && !c.givenNamespace(ns) && c.uninstalled(it.ID.GroupKind()) == nil {
 			all.add(it, finding{rule: "missing-namespace", subject: ns, missing: manifests.ID{Kind: "Namespace", Name: ns}, by: c.createdBy(ns),
 				message: fmt.Sprintf("Namespace %s of {} is missing", ns)})
 		}
@@ -167,27 +168,27 @@ func (c *checker) namespaces() {
 
 // madeNamespaces returns the namespaces that are rendered, that come with a bootstrap Secret,
 // or that Argo CD or Flux create for what they install.
-func (c *checker) madeNamespaces() map[string]bool {
+func madeNamespaces(c *checker) map[string]bool {
 	made := map[string]bool{}
-	for _, it := range c.byKind[namespaceKind] {
-		made[it.id.Name] = true
+	for _, it := range c.OfKind(index.Namespace) {
+		made[it.ID.Name] = true
 	}
 	for secret := range c.bootstrapSecrets {
 		made[secret.Namespace] = true
 	}
-	for _, it := range c.byKind[applicationKind] {
-		if contains(nested.Strings(it.spec, "syncPolicy", "syncOptions"), "CreateNamespace=true") {
-			made[nested.String(it.spec, "destination", "namespace")] = true
+	for _, it := range c.OfKind(applicationKind) {
+		if contains(nested.Strings(it.Spec, "syncPolicy", "syncOptions"), "CreateNamespace=true") {
+			made[nested.String(it.Spec, "destination", "namespace")] = true
 		}
 	}
-	for _, it := range c.byKind[helmReleaseKind] {
-		if nested.Bool(it.spec, "install", "createNamespace") {
-			made[nested.String(it.spec, "targetNamespace")] = true
+	for _, it := range c.OfKind(helmReleaseKind) {
+		if nested.Bool(it.Spec, "install", "createNamespace") {
+			made[nested.String(it.Spec, "targetNamespace")] = true
 		}
 	}
-	for _, it := range c.items {
-		if r := it.facts().Release; r != nil && nested.Bool(it.raw, r.CreateNamespace.Fields()...) {
-			made[it.text(r.Namespace)] = true
+	for _, it := range c.Items {
+		if r := it.Facts().Release; r != nil && nested.Bool(it.Raw, r.CreateNamespace.Fields()...) {
+			made[it.Text(r.Namespace)] = true
 		}
 	}
 	return made

@@ -1,7 +1,6 @@
 package lint
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,11 +8,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/api/keys"
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/redact"
 )
@@ -87,19 +83,19 @@ type Fault struct {
 
 // checks run in this order. Only expiring depends on another one: it reads what sealedSecrets opened.
 var checks = []func(*checker){
-	(*checker).faults, (*checker).unread, (*checker).empty, (*checker).duplicates,
-	(*checker).kinds, (*checker).namespaces, (*checker).addOns,
-	(*checker).nextAPIs, (*checker).removedFields, (*checker).settings,
-	(*checker).references, (*checker).keys, (*checker).defaultStorage, (*checker).dependsOn,
-	(*checker).webhooks, (*checker).apiServices, (*checker).conversions,
-	(*checker).registries, (*checker).imageNames,
-	(*checker).retiredSources, (*checker).operatorAPIs,
-	(*checker).waves, (*checker).cycles, (*checker).besideRelease, (*checker).startChecks,
-	(*checker).listKeys, (*checker).selectors, (*checker).sizes,
-	(*checker).quotas, (*checker).limitRanges, (*checker).podSecurity, (*checker).networkPolicies,
-	(*checker).sealedSecrets, (*checker).expiring, (*checker).decryption, (*checker).controllers, (*checker).generatedFields,
-	(*checker).jobs, (*checker).subscriptions, (*checker).mistakes,
-	(*checker).oldUIDs, (*checker).oldAddresses, (*checker).volumes,
+	fileFaults, unread, emptyDefinitions, duplicates,
+	unknownKinds, missingNamespaces, addOns,
+	nextAPIs, removedFields, settings,
+	missingReferences, missingKeys, defaultStorage, dependsOn,
+	webhooks, apiServices, conversions,
+	registries, imageNames,
+	retiredSources, operatorAPIs,
+	waves, cycles, besideRelease, startChecks,
+	listKeys, selectors, sizes,
+	quotas, limitRanges, podSecurity, networkPolicies,
+	sealedSecrets, expiring, decryption, missingControllers, generatedFields,
+	jobs, subscriptions, mistakes,
+	oldUIDs, oldAddresses, volumes,
 }
 
 // Run applies all rules.
@@ -108,114 +104,33 @@ func Run(in Input) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &checker{state: index(in), in: in, release: release}
+	c := &checker{state: newState(in), findings: findings{private: in.Private}, in: in, release: release}
 	for _, check := range checks {
 		check(c)
 	}
-	needs := c.assume()
+	needs := assume(c)
 	report := &Report{
 		Findings: settle(c.found),
 		Ignored:  settle(c.ignored),
 		Needs:    needs,
 		Expiries: byDate(c.expiries),
 		Remarks:  c.remarks,
-		Objects:  len(c.items),
+		Objects:  len(c.Items),
 	}
 	report.Ignore(in.Ignore)
 	return report, nil
 }
 
+// checker is what each rule gets: the objects, the rest of the input, and the place for its findings.
 type checker struct {
 	*state
-	in             Input
-	release        minor
-	found, ignored []Finding
-	expiries       []Expiry
+	findings
+	in      Input
+	release minor
 	// unsealed has the values of the SealedSecrets that could be opened.
 	unsealed map[*item]map[string][]byte
 	// keyNames is the cache of keyPrefix.
 	keyNames map[manifests.ID]bool
-	remarks  []Remark
-}
-
-// finding is a Finding before it is reported. Empty fields are filled in from the rule.
-type finding struct {
-	rule     string
-	severity Severity
-	subject  string
-	message  string
-	why      string
-	fix      string
-	// once is true if the cause is the same in all units.
-	once bool
-	// missing is the object that does not exist, if that is the problem.
-	missing manifests.ID
-	// by are the objects that were not rendered and could contain the missing object.
-	by []*item
-	// limit is as in Finding.
-	limit *kinds.Limit
-}
-
-// report adds a finding about an object, unless its annotation suppresses the rule.
-func (c *checker) report(it *item, f finding) { c.reportAll([]*item{it}, f) }
-
-// reportAll adds one finding for several objects with the same problem. In the message, {}
-// stands for the objects that do not suppress the rule.
-func (c *checker) reportAll(items []*item, f finding) {
-	f.subject, f.message = c.in.Private.Scrub(f.subject), c.in.Private.Scrub(f.message)
-	var rest []*item
-	for _, it := range items {
-		if it.ignores(f.rule) {
-			c.ignored = append(c.ignored, f.about([]*item{it}))
-		} else {
-			rest = append(rest, it)
-		}
-	}
-	if len(rest) > 0 {
-		c.found = append(c.found, f.about(rest))
-	}
-}
-
-func (f finding) about(items []*item) Finding {
-	r := rule(f.rule)
-	out := Finding{
-		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].id, Origin: items[0].Origin,
-		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample(items)), Why: cmp.Or(f.why, r.Why),
-		Fix: cmp.Or(f.fix, r.Fix), Limit: f.limit, missing: f.missing,
-	}
-	if len(f.by) > 0 {
-		from := "one of the charts or sources that were not rendered"
-		if len(f.by) == 1 {
-			from = f.by[0].id.String() + ", which was not rendered"
-		}
-		out.Severity = out.Severity.lowered()
-		out.Message += "; it may come from " + from
-		out.Why = "This is a problem only if no chart or source creates it."
-		out.Fix = "None if it comes from there. Otherwise: " + out.Fix
-	}
-	for _, it := range items[1:] {
-		out.Also = append(out.Also, it.id)
-	}
-	return out
-}
-
-// sample returns the name of the first object and the number of the others.
-func sample(items []*item) string {
-	first := items[0].id.String()
-	if len(items) == 1 {
-		return first
-	}
-	return first + " and " + text.Count(len(items)-1, "more object")
-}
-
-// ignores reports whether the annotation of the object suppresses a rule.
-func (it *item) ignores(rule string) bool {
-	for _, name := range strings.Split(it.annotations[keys.AnnotationLintIgnore], ",") {
-		if strings.TrimSpace(name) == rule {
-			return true
-		}
-	}
-	return false
 }
 
 // minor is the minor version of Kubernetes, for example 36 for 1.36.
@@ -240,10 +155,10 @@ func (m minor) String() string { return fmt.Sprintf("1.%d", int(m)) }
 
 // duplicates reports objects that different units define differently. Rendering already rejects
 // duplicates in one unit.
-func (c *checker) duplicates() {
+func duplicates(c *checker) {
 	for _, d := range c.twice {
 		c.report(d[1], finding{rule: "duplicate-object", subject: d[0].Origin.File,
-			message: fmt.Sprintf("%s is also defined, differently, in %s", d[1].id, d[0].Origin)})
+			message: fmt.Sprintf("%s is also defined, differently, in %s", d[1].ID, d[0].Origin)})
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -38,20 +39,20 @@ func prefixed(prefixes ...string) func(manifests.ID) bool {
 }
 
 var expectations = map[schema.GroupKind]expectation{
-	secretKind:    {rule: "missing-secret", soft: Warning},
-	configMapKind: {rule: "missing-configmap", soft: Warning},
-	accountKind:   {rule: "missing-service-account", given: named("default")},
-	claimKind:     {rule: "missing-claim"},
-	roleKind:      {rule: "missing-role", given: givenRole},
-	clusterRoleKind: {rule: "missing-role",
+	index.Secret:         {rule: "missing-secret", soft: Warning},
+	configMapKind:        {rule: "missing-configmap", soft: Warning},
+	index.ServiceAccount: {rule: "missing-service-account", given: named("default")},
+	index.Claim:          {rule: "missing-claim"},
+	index.Role:           {rule: "missing-role", given: givenRole},
+	index.ClusterRole: {rule: "missing-role",
 		given: func(id manifests.ID) bool {
 			return prefixed("system:", "kubeadm:")(id) || named("cluster-admin", "admin", "edit", "view")(id)
 		}},
-	priorityClassKind: {rule: "missing-priority-class", given: named("system-cluster-critical", "system-node-critical")},
-	runtimeClassKind:  {rule: "missing-runtime-class", caveat: named("gvisor", "nvidia", "kata", "kata-containers", "runsc")},
-	storageClassKind:  {rule: "missing-storage-class", caveat: func(id manifests.ID) bool { return platformOfClass(id.Name) != "" }},
-	ingressClassKind:  {rule: "missing-ingress-class"},
-	gatewayClassKind:  {rule: "missing-gateway-class", given: givenGatewayClass},
+	priorityClassKind:  {rule: "missing-priority-class", given: named("system-cluster-critical", "system-node-critical")},
+	runtimeClassKind:   {rule: "missing-runtime-class", caveat: named("gvisor", "nvidia", "kata", "kata-containers", "runsc")},
+	index.StorageClass: {rule: "missing-storage-class", caveat: func(id manifests.ID) bool { return platformOfClass(id.Name) != "" }},
+	index.IngressClass: {rule: "missing-ingress-class"},
+	gatewayClassKind:   {rule: "missing-gateway-class", given: givenGatewayClass},
 
 	{Group: "resource.k8s.io", Kind: "ResourceClaim"}:          {rule: "missing-claim"},
 	{Group: "resource.k8s.io", Kind: "ResourceClaimTemplate"}:  {rule: "missing-claim"},
@@ -98,7 +99,7 @@ func (s *state) satisfied(e expectation, id manifests.ID) bool {
 // bindsWithoutClass reports whether the repository has enough volumes for the claims of a StorageClass. A claim binds
 // to a volume with the same class name, also if no such class exists.
 func (s *state) bindsWithoutClass(class manifests.ID) bool {
-	if class.GroupKind() != storageClassKind {
+	if class.GroupKind() != index.StorageClass {
 		return false
 	}
 	spare := 0
@@ -107,34 +108,34 @@ func (s *state) bindsWithoutClass(class manifests.ID) bool {
 			spare += n
 		}
 	}
-	for _, it := range s.byKind[volumeKind] {
-		count(it.raw, 1)
+	for _, it := range s.OfKind(index.Volume) {
+		count(it.Raw, 1)
 	}
 	hasVolumes := spare > 0
-	for _, it := range s.byKind[claimKind] {
-		count(it.raw, -1)
+	for _, it := range s.OfKind(index.Claim) {
+		count(it.Raw, -1)
 	}
-	for _, it := range s.byKind[statefulSetKind] {
-		replicas, given := it.spec["replicas"].(int64)
+	for _, it := range s.OfKind(index.StatefulSet) {
+		replicas, given := it.Spec["replicas"].(int64)
 		if !given {
 			replicas = 1
 		}
-		for _, t := range nested.Maps(it.spec, "volumeClaimTemplates") {
+		for _, t := range nested.Maps(it.Spec, "volumeClaimTemplates") {
 			count(t, -int(replicas))
 		}
 	}
 	return hasVolumes && spare >= 0
 }
 
-// references reports references to missing objects.
-func (c *checker) references() {
+// missingReferences reports references to missing objects.
+func missingReferences(c *checker) {
 	needing := map[manifests.ID][]*item{}
 	for _, r := range c.refs {
 		needing[r.to] = append(needing[r.to], r.from)
 	}
 	for _, r := range c.refs {
 		e, ok := expect(r)
-		if !ok || r.optional || r.key != "" || c.unasked(r) || c.satisfied(e, r.to) {
+		if !ok || r.optional || r.key != "" || unasked(c, r) || c.satisfied(e, r.to) {
 			continue
 		}
 		by := c.brings(r.to.Namespace, append(c.cannotContain(r.to), needing[r.to]...)...)
@@ -151,7 +152,7 @@ func (c *checker) references() {
 		if r.guessed && f.severity == "" {
 			f.severity = Warning
 		}
-		if caveat := c.caveat(e, r.to); caveat != "" {
+		if caveat := whyMayExist(c, e, r.to); caveat != "" {
 			f.severity = Warning
 			f.message += "; " + caveat
 		}
@@ -163,8 +164,8 @@ func (c *checker) references() {
 	}
 }
 
-// caveat returns why a missing object may exist anyway, or an empty string.
-func (c *checker) caveat(e expectation, id manifests.ID) string {
+// whyMayExist returns why a missing object may exist anyway, or an empty string.
+func whyMayExist(c *checker, e expectation, id manifests.ID) string {
 	switch {
 	case e.caveat != nil && e.caveat(id):
 		return "some providers install it"
@@ -174,22 +175,22 @@ func (c *checker) caveat(e expectation, id manifests.ID) string {
 	return ""
 }
 
-// keys reports references to missing keys of rendered Secrets and ConfigMaps.
-func (c *checker) keys() {
+// missingKeys reports references to missing keys of rendered Secrets and ConfigMaps.
+func missingKeys(c *checker) {
 	for _, r := range c.refs {
 		target := c.target(r.to)
-		if r.key == "" || r.optional || target == nil || c.bootstrapSecrets[r.to] || c.filled(target) {
+		if r.key == "" || r.optional || target == nil || c.bootstrapSecrets[r.to] || filled(c, target) {
 			continue
 		}
 		for _, part := range []string{"data", "stringData", "binaryData"} {
-			if _, ok := nested.Map(target.raw, part)[r.key]; ok {
+			if _, ok := nested.Map(target.Raw, part)[r.key]; ok {
 				target = nil
 				break
 			}
 		}
 		if target != nil {
 			f := finding{rule: "missing-key", subject: r.to.String() + " " + r.key,
-				message: fmt.Sprintf("%s key %s of %s (%s), which has no such key", r.how, r.key, target.id, target.Origin)}
+				message: fmt.Sprintf("%s key %s of %s (%s), which has no such key", r.how, r.key, target.ID, target.Origin)}
 			if r.guessed {
 				f.severity = Warning
 			}
@@ -199,35 +200,35 @@ func (c *checker) keys() {
 }
 
 // filled reports whether a controller may add keys to a rendered Secret or ConfigMap.
-func (c *checker) filled(it *item) bool {
-	empty := len(nested.Map(it.raw, "data")) == 0 && len(nested.Map(it.raw, "stringData")) == 0 && len(nested.Map(it.raw, "binaryData")) == 0
-	if empty && len(it.annotations)+len(it.labels) > 0 {
+func filled(c *checker, it *item) bool {
+	empty := len(nested.Map(it.Raw, "data")) == 0 && len(nested.Map(it.Raw, "stringData")) == 0 && len(nested.Map(it.Raw, "binaryData")) == 0
+	if empty && len(it.Annotations)+len(it.Labels) > 0 {
 		return true
 	}
-	for key := range it.annotations {
+	for key := range it.Annotations {
 		if strings.Contains(key, "secret-generator") || strings.Contains(key, "inject") {
 			return true
 		}
 	}
-	return nested.String(it.raw, "type") == "kubernetes.io/service-account-token" || c.produced.has(it.id)
+	return nested.String(it.Raw, "type") == "kubernetes.io/service-account-token" || c.produced.has(it.ID)
 }
 
 // defaultStorage reports claims that use the default StorageClass if the repository does not
 // define one.
-func (c *checker) defaultStorage() {
-	for _, sc := range c.byKind[storageClassKind] {
-		if sc.annotations["storageclass.kubernetes.io/is-default-class"] == "true" {
+func defaultStorage(c *checker) {
+	for _, sc := range c.OfKind(index.StorageClass) {
+		if sc.Annotations["storageclass.kubernetes.io/is-default-class"] == "true" {
 			return
 		}
 	}
 	var claims []*item
-	for _, it := range c.byKind[claimKind] {
-		if _, given := builtin.ClaimClass(it.raw); !given && nested.String(it.spec, "volumeName") == "" {
+	for _, it := range c.OfKind(index.Claim) {
+		if _, given := builtin.ClaimClass(it.Raw); !given && nested.String(it.Spec, "volumeName") == "" {
 			claims = append(claims, it)
 		}
 	}
-	for _, it := range c.byKind[statefulSetKind] {
-		for _, t := range nested.Maps(it.spec, "volumeClaimTemplates") {
+	for _, it := range c.OfKind(index.StatefulSet) {
+		for _, t := range nested.Maps(it.Spec, "volumeClaimTemplates") {
 			if _, given := builtin.ClaimClass(t); !given {
 				claims = append(claims, it)
 				break

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
@@ -21,43 +22,43 @@ var olmRules = []Rule{
 }
 
 // subscriptions finds reasons why OLM would not install an operator on a new OpenShift cluster.
-func (c *checker) subscriptions() {
+func subscriptions(c *checker) {
 	if !openshift.Declared(c.known) {
 		return
 	}
-	for _, it := range c.byKind[openshift.Subscription] {
-		c.operatorGroup(it)
-		if catalog := openshift.CatalogOf(it.Unstructured); c.byID[catalog] == nil && !openshift.DefaultCatalog(catalog) {
+	for _, it := range c.OfKind(openshift.Subscription) {
+		operatorGroup(c, it)
+		if catalog := openshift.CatalogOf(it.Unstructured); c.Get(catalog) == nil && !openshift.DefaultCatalog(catalog) {
 			c.report(it, finding{rule: "missing-catalog", subject: catalog.String(), by: c.brings(catalog.Namespace),
 				message: fmt.Sprintf("{} uses %s, which is missing", catalog)})
 		}
-		c.manualApproval(it)
+		manualApproval(c, it)
 	}
 }
 
 // manualApproval also checks the other Subscriptions in the namespace, because they share one InstallPlan.
-func (c *checker) manualApproval(it *item) {
-	all := c.byKind[openshift.Subscription]
-	at := slices.IndexFunc(all, func(s *item) bool { return s.id.Namespace == it.id.Namespace && openshift.Manual(s.Unstructured) })
+func manualApproval(c *checker, it *item) {
+	all := c.OfKind(openshift.Subscription)
+	at := slices.IndexFunc(all, func(s *item) bool { return s.ID.Namespace == it.ID.Namespace && openshift.Manual(s.Unstructured) })
 	if at < 0 || openshift.StartingVersion(it.Unstructured) != "" {
 		return
 	}
 	switch manual := all[at]; {
-	case slices.ContainsFunc(c.byKind[jobKind], func(job *item) bool { return openshift.Approves(job.Unstructured, manual.Unstructured) }):
+	case slices.ContainsFunc(c.OfKind(index.Job), func(job *item) bool { return openshift.Approves(job.Unstructured, manual.Unstructured) }):
 	case openshift.Manual(it.Unstructured):
 		c.report(it, finding{rule: "manual-install-plan", message: "{} has installPlanApproval: Manual and no startingCSV"})
 	default:
 		c.report(it, finding{
 			rule:    "manual-install-plan",
-			message: fmt.Sprintf("{} has no startingCSV, and %s makes approval manual in its namespace", manual.id),
+			message: fmt.Sprintf("{} has no startingCSV, and %s makes approval manual in its namespace", manual.ID),
 		})
 	}
 }
 
-func (c *checker) operatorGroup(subscription *item) {
-	ns, count := subscription.id.Namespace, 0
-	for _, group := range c.byKind[openshift.OperatorGroup] {
-		if group.id.Namespace == ns && (ns != openshift.Operators || group.id.Name != "global-operators") {
+func operatorGroup(c *checker, subscription *item) {
+	ns, count := subscription.ID.Namespace, 0
+	for _, group := range c.OfKind(openshift.OperatorGroup) {
+		if group.ID.Namespace == ns && (ns != openshift.Operators || group.ID.Name != "global-operators") {
 			count++
 		}
 	}
@@ -85,18 +86,18 @@ func (c *checker) operatorGroup(subscription *item) {
 // subscribed reports whether OLM installs the CRDs of an API group.
 func (s *state) subscribed(group string) bool {
 	by := s.installer(group)
-	return by != nil && openshift.Installs(by.id.GroupKind())
+	return by != nil && openshift.Installs(by.ID.GroupKind())
 }
 
 // givenNamespace reports whether OpenShift or an operator creates a namespace.
 func (s *state) givenNamespace(name string) bool {
 	_, made := s.produced.NamespaceMaker(name)
-	return made || s.find(openshift.Project, "", name) != nil || openshift.Declared(s.known) && openshift.Namespace(name)
+	return made || s.Find(openshift.Project, "", name) != nil || openshift.Declared(s.known) && openshift.Namespace(name)
 }
 
 // givenAccount reports whether an object is a ServiceAccount that OpenShift creates in every namespace.
 func (s *state) givenAccount(id manifests.ID) bool {
-	return openshift.Declared(s.known) && id.GroupKind() == accountKind && (id.Name == "builder" || id.Name == "deployer")
+	return openshift.Declared(s.known) && id.GroupKind() == index.ServiceAccount && (id.Name == "builder" || id.Name == "deployer")
 }
 
 // mayComeWithOpenShift reports whether OpenShift or an operator from OLM could create an object.
@@ -106,17 +107,17 @@ func (s *state) mayComeWithOpenShift(id manifests.ID) bool {
 		return false
 	}
 	switch id.GroupKind() {
-	case clusterRoleKind, priorityClassKind, storageClassKind, ingressClassKind, runtimeClassKind:
+	case index.ClusterRole, priorityClassKind, index.StorageClass, index.IngressClass, runtimeClassKind:
 		return true
-	case roleKind, accountKind, configMapKind:
+	case index.Role, index.ServiceAccount, configMapKind:
 		_, made := s.produced.NamespaceMaker(id.Namespace)
-		beside := func(it *item) bool { return it.id.Namespace == id.Namespace }
-		return made || openshift.Namespace(id.Namespace) || slices.ContainsFunc(s.byKind[openshift.Subscription], beside)
-	case secretKind:
+		beside := func(it *item) bool { return it.ID.Namespace == id.Namespace }
+		return made || openshift.Namespace(id.Namespace) || slices.ContainsFunc(s.OfKind(openshift.Subscription), beside)
+	case index.Secret:
 		operand := func(it *item) bool {
-			return it.id.Namespace == id.Namespace && s.installedLater(it.id.GroupKind()) && s.subscribed(it.id.Group)
+			return it.ID.Namespace == id.Namespace && s.installedLater(it.ID.GroupKind()) && s.subscribed(it.ID.Group)
 		}
-		return id.Namespace == "openshift-config" && id.Name == "pull-secret" || slices.ContainsFunc(s.items, operand)
+		return id.Namespace == "openshift-config" && id.Name == "pull-secret" || slices.ContainsFunc(s.Items, operand)
 	}
 	return false
 }

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
-	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
 
@@ -21,7 +21,7 @@ const (
 
 // declared returns the objects in the depends-on annotation and the invalid references.
 func declared(it *item) (ids []manifests.ID, unreadable []string) {
-	value, ok := it.annotations[dependsOnAnnotation]
+	value, ok := it.Annotations[dependsOnAnnotation]
 	if !ok {
 		return nil, nil
 	}
@@ -37,18 +37,18 @@ func declared(it *item) (ids []manifests.ID, unreadable []string) {
 }
 
 // dependsOn reports dependencies on missing objects and invalid references.
-func (c *checker) dependsOn() {
-	for _, it := range c.items {
+func dependsOn(c *checker) {
+	for _, it := range c.Items {
 		ids, unreadable := declared(it)
 		for _, text := range unreadable {
 			c.report(it, finding{rule: "missing-dependency", subject: text,
-				message: fmt.Sprintf("%s declares that it depends on %q, which is not an object", it.id, text),
+				message: fmt.Sprintf("%s declares that it depends on %q, which is not an object", it.ID, text),
 				fix:     "Write group/kind/name, or group/namespaces/namespace/kind/name, with an empty group for core kinds."})
 		}
 		for _, id := range append(ids, fluxDependencies(it)...) {
 			if c.target(id) == nil {
 				c.report(it, finding{rule: "missing-dependency", subject: id.String(), by: c.brings(id.Namespace, append(c.cannotContain(id), it)...),
-					message: fmt.Sprintf("%s declares that it depends on %s, which is missing", it.id, id)})
+					message: fmt.Sprintf("%s declares that it depends on %s, which is missing", it.ID, id)})
 			}
 		}
 	}
@@ -77,11 +77,11 @@ func placed(it *item) (place, bool) {
 	if it.Rules != nil {
 		return place{int(it.Rules.Phase), it.Rules.Wave}, it.Rules.Write != manifests.WriteNever
 	}
-	wave, err := strconv.Atoi(strings.TrimSpace(it.annotations[waveAnnotation]))
+	wave, err := strconv.Atoi(strings.TrimSpace(it.Annotations[waveAnnotation]))
 	if err != nil {
 		wave = 0
 	}
-	hooks := strings.Split(it.annotations[hookAnnotation], ",")
+	hooks := strings.Split(it.Annotations[hookAnnotation], ",")
 	for i := range hooks {
 		hooks[i] = strings.TrimSpace(hooks[i])
 	}
@@ -97,19 +97,19 @@ func placed(it *item) (place, bool) {
 }
 
 // waves reports sync waves that put an object before one that it needs.
-func (c *checker) waves() {
-	for _, it := range c.items {
-		if text, ok := it.annotations[waveAnnotation]; ok {
+func waves(c *checker) {
+	for _, it := range c.Items {
+		if text, ok := it.Annotations[waveAnnotation]; ok {
 			if _, err := strconv.Atoi(strings.TrimSpace(text)); err != nil {
 				c.report(it, finding{rule: "sync-wave-contradiction", severity: Warning, subject: waveAnnotation,
-					message: fmt.Sprintf("sync-wave %q of %s is not a whole number and counts as 0", text, it.id)})
+					message: fmt.Sprintf("sync-wave %q of %s is not a whole number and counts as 0", text, it.ID)})
 			}
 		}
-		if ns := c.find(namespaceKind, "", it.id.Namespace); ns != nil && !c.createdByUnit(ns) {
-			c.contradiction(it, ns, Warning, "it is in")
+		if ns := c.Find(index.Namespace, "", it.ID.Namespace); ns != nil && !createdByUnit(c, ns) {
+			contradiction(c, it, ns, Warning, "it is in")
 		}
-		if d, ok := c.definitions[it.id.GroupKind()]; ok {
-			c.contradiction(it, d.by, Warning, "it is defined by")
+		if d, ok := c.Definition(it.ID.GroupKind()); ok {
+			contradiction(c, it, d.By, Warning, "it is defined by")
 		}
 	}
 	for _, r := range c.refs {
@@ -117,52 +117,52 @@ func (c *checker) waves() {
 			continue
 		}
 		severity := Error
-		if _, workload := workloads.Path(r.from.id.GroupKind()); !workload || r.soft {
+		if !plainPods(r.from) || r.soft {
 			severity = Warning
 		}
-		c.contradiction(r.from, c.target(r.to), severity, r.how)
+		contradiction(c, r.from, c.target(r.to), severity, r.how)
 	}
 }
 
 // createdByUnit reports whether the definition of a unit creates the namespace, for example
 // with CreateNamespace=true. Such a namespace is created before all its objects, regardless of
 // their waves.
-func (c *checker) createdByUnit(ns *item) bool {
+func createdByUnit(c *checker, ns *item) bool {
 	at, ok := c.definedAt[ns.Origin.Unit]
 	return ok && at.File != "" && at.File == ns.Origin.File && at.Line == ns.Origin.Line
 }
 
 // blocking contains kinds that pods need to start.
 var blocking = map[schema.GroupKind]bool{
-	secretKind: true, configMapKind: true, accountKind: true, claimKind: true, priorityClassKind: true, runtimeClassKind: true,
+	index.Secret: true, configMapKind: true, index.ServiceAccount: true, index.Claim: true, priorityClassKind: true, runtimeClassKind: true,
 }
 
-func (c *checker) contradiction(it, needed *item, severity Severity, how string) {
+func contradiction(c *checker, it, needed *item, severity Severity, how string) {
 	if needed == nil || needed == it || needed.Origin.Unit != it.Origin.Unit || it.Rules != nil && it.Rules.NotAwaited {
 		return
 	}
 	first, ok := placed(it)
 	second, known := placed(needed)
 	if ok && known && first.before(second) {
-		c.report(it, finding{rule: "sync-wave-contradiction", severity: severity, subject: needed.id.String(),
-			message: fmt.Sprintf("%s goes in %s, but %s %s, which goes in %s", it.id, first.beside(second), how, needed.id, second.beside(first))})
+		c.report(it, finding{rule: "sync-wave-contradiction", severity: severity, subject: needed.ID.String(),
+			message: fmt.Sprintf("%s goes in %s, but %s %s, which goes in %s", it.ID, first.beside(second), how, needed.ID, second.beside(first))})
 	}
 }
 
 // cycles reports cycles in the declared order. It first removes problems that other rules
 // report, so that the graph can be built.
-func (c *checker) cycles() {
-	c.fluxCycles()
-	graphed := make([]manifests.Object, 0, len(c.items))
+func cycles(c *checker) {
+	fluxCycles(c)
+	graphed := make([]manifests.Object, 0, len(c.Items))
 	scopes := map[schema.GroupKind]bool{}
-	for _, it := range c.items {
-		namespaced, seen := scopes[it.id.GroupKind()]
+	for _, it := range c.Items {
+		namespaced, seen := scopes[it.ID.GroupKind()]
 		if !seen {
-			namespaced = it.id.Namespace != ""
-			scopes[it.id.GroupKind()] = namespaced
+			namespaced = it.ID.Namespace != ""
+			scopes[it.ID.GroupKind()] = namespaced
 		}
-		if namespaced == (it.id.Namespace != "") {
-			graphed = append(graphed, c.repaired(it))
+		if namespaced == (it.ID.Namespace != "") {
+			graphed = append(graphed, repaired(c, it))
 		}
 	}
 	graph, err := order.Build(graphed, order.Options{
@@ -173,24 +173,24 @@ func (c *checker) cycles() {
 		ExistingNamespace: func(string) bool { return true },
 	})
 	if err == nil {
-		c.deadlocks(graph)
-		c.refusedDefinitions(graph)
+		deadlocks(c, graph)
+		refusedDefinitions(c, graph)
 	}
 	var faults order.Faults
 	if err != nil && !errors.As(err, &faults) {
 		faults = order.Faults{err}
 	}
 	for _, fault := range faults {
-		c.orderFault(fault)
+		orderFault(c, fault)
 	}
 }
 
 // repaired returns the object without invalid references.
-func (c *checker) repaired(it *item) manifests.Object {
+func repaired(c *checker, it *item) manifests.Object {
 	ids, unreadable := declared(it)
 	kept := make([]string, 0, len(ids))
 	for _, id := range ids {
-		if c.byID[id] != nil && id != it.id {
+		if c.Get(id) != nil && id != it.ID {
 			middle := id.Kind
 			if id.Namespace != "" {
 				middle = "namespaces/" + id.Namespace + "/" + id.Kind
@@ -212,7 +212,7 @@ func (c *checker) repaired(it *item) manifests.Object {
 	return o
 }
 
-func (c *checker) orderFault(fault error) {
+func orderFault(c *checker, fault error) {
 	var cycle *order.CycleError
 	if !errors.As(fault, &cycle) {
 		c.found = append(c.found, Finding{Rule: "order-fault", Severity: Error, Message: strings.ReplaceAll(fault.Error(), "\n", " "),
@@ -225,7 +225,7 @@ func (c *checker) orderFault(fault error) {
 		name := s.Barrier
 		if name == "" {
 			name = s.ID.String()
-			if it := c.byID[s.ID]; it != nil && (at == nil || it.id.Compare(at.id) < 0) {
+			if it := c.Get(s.ID); it != nil && (at == nil || it.ID.Compare(at.ID) < 0) {
 				at = it
 			}
 		}
@@ -238,7 +238,7 @@ func (c *checker) orderFault(fault error) {
 }
 
 // fluxCycles reports cycles of dependsOn. Flux waits forever in this case.
-func (c *checker) fluxCycles() {
+func fluxCycles(c *checker) {
 	const walking, done = 1, 2
 	state := map[*item]int{}
 	var path []*item
@@ -247,10 +247,10 @@ func (c *checker) fluxCycles() {
 		state[it] = walking
 		path = append(path, it)
 		for _, id := range fluxDependencies(it) {
-			switch next := c.byID[id]; {
+			switch next := c.Get(id); {
 			case next == nil || state[next] == done:
 			case state[next] == walking:
-				c.circle(path, next)
+				circle(c, path, next)
 			default:
 				visit(next)
 			}
@@ -258,21 +258,21 @@ func (c *checker) fluxCycles() {
 		path = path[:len(path)-1]
 		state[it] = done
 	}
-	for _, it := range c.items {
+	for _, it := range c.Items {
 		if state[it] == 0 && len(fluxDependencies(it)) > 0 {
 			visit(it)
 		}
 	}
 }
 
-func (c *checker) circle(path []*item, start *item) {
+func circle(c *checker, path []*item, start *item) {
 	for path[0] != start {
 		path = path[1:]
 	}
 	names, at := make([]string, 0, len(path)), path[0]
 	for _, it := range path {
-		names = append(names, it.id.String()+" (spec.dependsOn)")
-		if it.id.Compare(at.id) < 0 {
+		names = append(names, it.ID.String()+" (spec.dependsOn)")
+		if it.ID.Compare(at.ID) < 0 {
 			at = it
 		}
 	}

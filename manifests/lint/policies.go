@@ -6,40 +6,40 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/pod-security-admission/api"
 	"k8s.io/pod-security-admission/policy"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
 const enforceLabel = "pod-security.kubernetes.io/enforce"
 
 // podSecurity reports workloads whose pods violate the Pod Security level of their namespace.
-func (c *checker) podSecurity() {
+func podSecurity(c *checker) {
 	evaluator, err := policy.NewEvaluator(policy.DefaultChecks(), nil)
 	if err != nil {
 		return // the default checks of the library are valid
 	}
-	for _, ns := range c.byKind[namespaceKind] {
-		level, err := api.ParseLevel(ns.labels[enforceLabel])
-		if ns.labels[enforceLabel] == "" || err != nil || level == api.LevelPrivileged {
+	for _, ns := range c.OfKind(index.Namespace) {
+		level, err := api.ParseLevel(ns.Labels[enforceLabel])
+		if ns.Labels[enforceLabel] == "" || err != nil || level == api.LevelPrivileged {
 			continue
 		}
 		version := api.LatestVersion()
-		if v, err := api.ParseVersion(ns.labels[enforceLabel+"-version"]); err == nil {
+		if v, err := api.ParseVersion(ns.Labels[enforceLabel+"-version"]); err == nil {
 			version = v
 		}
-		for _, w := range c.inNamespace[ns.id.Name] {
-			if w.is(openshift.DeploymentConfig) || openshift.Declared(c.known) {
+		for _, w := range c.inNamespace[ns.ID.Name] {
+			if w.Is(openshift.DeploymentConfig) || openshift.Declared(c.known) {
 				continue // OpenShift completes the security context first
 			}
 			if detail := refusal(evaluator, w, api.LevelVersion{Level: level, Version: version}); detail != "" {
-				c.report(w.item, finding{rule: "pod-security-refuses", subject: string(level),
-					message: fmt.Sprintf("pods of %s are refused by level %s of %s (%s): %s", w.id, level, ns.id, ns.Origin, detail)})
+				c.report(w.Item, finding{rule: "pod-security-refuses", subject: string(level),
+					message: fmt.Sprintf("pods of %s are refused by level %s of %s (%s): %s", w.ID, level, ns.ID, ns.Origin, detail)})
 			}
 		}
 	}
@@ -54,10 +54,10 @@ func refusal(evaluator policy.Evaluator, w *workload, level api.LevelVersion) (d
 		}
 	}()
 	var spec corev1.PodSpec
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(w.pod, &spec); err != nil {
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(w.Pod, &spec); err != nil {
 		return ""
 	}
-	meta := metav1.ObjectMeta{Labels: w.podLabel, Annotations: nested.StringMap(w.template, "metadata", "annotations")}
+	meta := metav1.ObjectMeta{Labels: w.PodLabels, Annotations: nested.StringMap(w.Template, "metadata", "annotations")}
 	result := policy.AggregateCheckResults(evaluator.EvaluatePod(level, &meta, &spec))
 	if result.Allowed {
 		return ""
@@ -68,47 +68,47 @@ func refusal(evaluator policy.Evaluator, w *workload, level api.LevelVersion) (d
 // restricts reports whether a NetworkPolicy applies to a direction. It uses the defaults of the
 // API server.
 func restricts(it *item, direction string) bool {
-	types := nested.Strings(it.spec, "policyTypes")
+	types := nested.Strings(it.Spec, "policyTypes")
 	if len(types) == 0 {
-		return direction == "Ingress" || nested.Field(it.spec, "egress") != nil
+		return direction == "Ingress" || nested.Field(it.Spec, "egress") != nil
 	}
 	return contains(types, direction)
 }
 
 // networkPolicies reports policies that block DNS or calls from the API server.
-func (c *checker) networkPolicies() {
-	for _, it := range c.byKind[networkPolicyKind] {
-		if len(nested.Map(it.spec, "podSelector")) > 0 || !restricts(it, "Egress") || len(nested.Maps(it.spec, "egress")) > 0 {
+func networkPolicies(c *checker) {
+	for _, it := range c.OfKind(index.NetworkPolicy) {
+		if len(nested.Map(it.Spec, "podSelector")) > 0 || !restricts(it, "Egress") || len(nested.Maps(it.Spec, "egress")) > 0 {
 			continue
 		}
 		var cut []string
-		for _, w := range c.inNamespace[it.id.Namespace] {
-			if !c.opens(w, "egress", func(r map[string]any) bool { return allowsPort(r, "53", "dns", "dns-tcp") }) {
-				cut = append(cut, w.id.String())
+		for _, w := range c.inNamespace[it.ID.Namespace] {
+			if !opens(c, w, "egress", func(r map[string]any) bool { return allowsPort(r, "53", "dns", "dns-tcp") }) {
+				cut = append(cut, w.ID.String())
 			}
 		}
 		if len(cut) > 0 {
 			c.report(it, finding{
 				rule:    "egress-blocks-dns",
-				message: fmt.Sprintf("%s denies all egress, and no other policy allows %s to use DNS", it.id, some(cut)),
+				message: fmt.Sprintf("%s denies all egress, and no other policy allows %s to use DNS", it.ID, some(cut)),
 			})
 		}
 	}
-	c.blockedBackends()
+	blockedBackends(c)
 }
 
 // opens reports whether a policy that selects the workload's pods has a rule that allows
 // something.
-func (c *checker) opens(w *workload, direction string, allows func(map[string]any) bool) bool {
-	for _, it := range c.byKind[networkPolicyKind] {
-		if it.id.Namespace != w.id.Namespace {
+func opens(c *checker, w *workload, direction string, allows func(map[string]any) bool) bool {
+	for _, it := range c.OfKind(index.NetworkPolicy) {
+		if it.ID.Namespace != w.ID.Namespace {
 			continue
 		}
-		selector, ok := manifests.ParseSelector(nested.Map(it.spec, "podSelector"))
-		if !ok || !selector.Matches(labels.Set(w.podLabel)) {
+		selector, ok := manifests.ParseSelector(nested.Map(it.Spec, "podSelector"))
+		if !ok || !selector.Matches(w.PodLabels) {
 			continue
 		}
-		if slices.ContainsFunc(nested.Maps(it.spec, direction), allows) {
+		if slices.ContainsFunc(nested.Maps(it.Spec, direction), allows) {
 			return true
 		}
 	}
@@ -131,35 +131,30 @@ func allowsPort(r map[string]any, ports ...string) bool {
 
 // blockedBackends reports webhooks and APIServices whose pods the API server cannot reach. The
 // API server is not a pod, so a rule must have no peers or contain IP addresses.
-func (c *checker) blockedBackends() {
-	for _, gk := range webhookKinds {
-		for _, it := range c.byKind[gk] {
-			for _, w := range nested.Maps(it.raw, "webhooks") {
-				c.blockedBackend(it, nested.Map(w, "clientConfig", "service"))
-			}
+func blockedBackends(c *checker) {
+	for _, it := range c.OfKind(index.MutatingWebhooks, index.ValidatingWebhooks, index.APIService) {
+		for _, ref := range it.Services() {
+			blockedBackend(c, it, ref)
 		}
-	}
-	for _, it := range c.byKind[apiServiceKind] {
-		c.blockedBackend(it, nested.Map(it.spec, "service"))
 	}
 }
 
-func (c *checker) blockedBackend(it *item, ref map[string]any) {
-	b, _ := c.backendOf(ref)
+func blockedBackend(c *checker, it *item, ref map[string]any) {
+	b, _ := backendOf(c, ref)
 	for _, w := range b.workloads {
-		if !c.restricted(w) || c.opens(w, "ingress", openToAll) {
+		if !restricted(c, w) || opens(c, w, "ingress", openToAll) {
 			continue
 		}
-		c.report(it, finding{rule: "ingress-blocks-webhook", subject: w.id.String(),
-			message: fmt.Sprintf("%s is answered by %s, and a NetworkPolicy blocks the API server from it", it.id, w.id)})
+		c.report(it, finding{rule: "ingress-blocks-webhook", subject: w.ID.String(),
+			message: fmt.Sprintf("%s is answered by %s, and a NetworkPolicy blocks the API server from it", it.ID, w.ID)})
 	}
 }
 
 // restricted reports whether a policy limits incoming connections to the workload.
-func (c *checker) restricted(w *workload) bool {
-	for _, it := range c.byKind[networkPolicyKind] {
-		selector, ok := manifests.ParseSelector(nested.Map(it.spec, "podSelector"))
-		if it.id.Namespace == w.id.Namespace && ok && restricts(it, "Ingress") && selector.Matches(labels.Set(w.podLabel)) {
+func restricted(c *checker, w *workload) bool {
+	for _, it := range c.OfKind(index.NetworkPolicy) {
+		selector, ok := manifests.ParseSelector(nested.Map(it.Spec, "podSelector"))
+		if it.ID.Namespace == w.ID.Namespace && ok && restricts(it, "Ingress") && selector.Matches(w.PodLabels) {
 			return true
 		}
 	}

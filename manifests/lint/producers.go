@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	known "github.com/refloat-dev/refloat/manifests/kinds/generated"
 )
@@ -48,18 +49,18 @@ func (s *state) findProducts(in Input) *products {
 			p.make(configMapKind, namespace, name)
 		}
 	}
-	for _, it := range s.items {
-		for _, c := range it.facts().Creates {
+	for _, it := range s.Items {
+		for _, c := range it.Facts().Creates {
 			if c.Unordered { // the index has the others
-				p.add(it.raw, it.id.Namespace, c)
+				p.add(it.Raw, it.ID.Namespace, c)
 			}
 		}
-		if produce := producers[it.id.GroupKind()]; produce != nil {
+		if produce := producers[it.ID.GroupKind()]; produce != nil {
 			produce(p, it)
 		}
 	}
 	for _, w := range s.workloads {
-		p.arguments[w.id.Namespace] = append(p.arguments[w.id.Namespace], w.secretArguments()...)
+		p.arguments[w.ID.Namespace] = append(p.arguments[w.ID.Namespace], secretArguments(w)...)
 		p.running(w)
 	}
 	return p
@@ -68,15 +69,15 @@ func (s *state) findProducts(in Input) *products {
 // running adds objects with fixed names that running programs create.
 func (p *products) running(w *workload) {
 	for _, operator := range kinds.Controllers() {
-		if operator.Creates != nil && w.runs(operator) {
-			p.add(w.raw, w.id.Namespace, operator.Creates...)
+		if operator.Creates != nil && runs(w, operator) {
+			p.add(w.Raw, w.ID.Namespace, operator.Creates...)
 		}
 	}
 }
 
 // runs reports whether a workload has an image of a controller.
-func (w *workload) runs(operator *kinds.Controller) bool {
-	for _, c := range w.containers() {
+func runs(w *workload, operator *kinds.Controller) bool {
+	for _, c := range containers(w) {
 		if operator.HasImage(nested.String(c.raw, "image")) {
 			return true
 		}
@@ -114,20 +115,20 @@ func (p *products) has(id manifests.ID) bool {
 
 // producers contains what Kubernetes and Flux create. The others are data in package kinds.
 var producers = map[schema.GroupKind]func(*products, *item){
-	statefulSetKind: templateClaims, roleKind: grantedWrites, clusterRoleKind: grantedWrites,
+	index.StatefulSet: templateClaims, index.Role: grantedWrites, index.ClusterRole: grantedWrites,
 	flux.GeneratorKind: func(p *products, it *item) { p.generators = append(p.generators, it.Object) },
 	fluxInstanceKind: func(p *products, it *item) {
-		syncName := cmp.Or(nested.String(it.spec, "sync", "name"), it.id.Namespace)
-		p.make(schema.GroupKind{Group: sourceGroup, Kind: nested.String(it.spec, "sync", "kind")}, it.id.Namespace, syncName)
+		syncName := cmp.Or(nested.String(it.Spec, "sync", "name"), it.ID.Namespace)
+		p.make(schema.GroupKind{Group: sourceGroup, Kind: nested.String(it.Spec, "sync", "kind")}, it.ID.Namespace, syncName)
 	},
 }
 
 // templateClaims adds the claims for the pods of a StatefulSet.
 func templateClaims(p *products, it *item) {
 	const most = 1000 // replicas
-	for _, t := range nested.Maps(it.spec, "volumeClaimTemplates") {
-		for n := range min(nested.Int(it.spec, 1, "replicas"), most) {
-			p.make(claimKind, it.id.Namespace, fmt.Sprintf("%s-%s-%d", nested.String(t, "metadata", "name"), it.id.Name, n))
+	for _, t := range nested.Maps(it.Spec, "volumeClaimTemplates") {
+		for n := range min(nested.Int(it.Spec, 1, "replicas"), most) {
+			p.make(index.Claim, it.ID.Namespace, fmt.Sprintf("%s-%s-%d", nested.String(t, "metadata", "name"), it.ID.Name, n))
 		}
 	}
 }
@@ -135,16 +136,16 @@ func templateClaims(p *products, it *item) {
 // grantedWrites adds Secrets and ConfigMaps that a Role allows to update by name. The program
 // with this Role probably creates them.
 func grantedWrites(p *products, it *item) {
-	for _, r := range nested.Maps(it.raw, "rules") {
+	for _, r := range nested.Maps(it.Raw, "rules") {
 		if !contains(nested.Strings(r, "verbs"), "update", "patch", "*") {
 			continue
 		}
-		for resource, gk := range map[string]schema.GroupKind{"secrets": secretKind, "configmaps": configMapKind} {
+		for resource, gk := range map[string]schema.GroupKind{"secrets": index.Secret, "configmaps": configMapKind} {
 			if !contains(nested.Strings(r, "resources"), resource) {
 				continue
 			}
 			for _, name := range nested.Strings(r, "resourceNames") {
-				p.granted[manifests.ID{Kind: gk.Kind, Namespace: it.id.Namespace, Name: name}] = true
+				p.granted[manifests.ID{Kind: gk.Kind, Namespace: it.ID.Namespace, Name: name}] = true
 			}
 		}
 	}
@@ -152,9 +153,9 @@ func grantedWrites(p *products, it *item) {
 
 // secretArguments returns the values of flags with the name of a Secret, such as
 // --secret-name=x.
-func (w *workload) secretArguments() []string {
+func secretArguments(w *workload) []string {
 	var out []string
-	for _, c := range w.containers() {
+	for _, c := range containers(w) {
 		args := kinds.CommandLine(c.raw)
 		for i, a := range args {
 			if !strings.HasPrefix(a, "-") || !strings.Contains(a, "secret") {

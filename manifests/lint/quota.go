@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // quantity parses a quantity from a YAML value. It returns false if the value is invalid.
@@ -32,11 +33,11 @@ func quantity(v any) (resource.Quantity, bool) {
 // containers.
 func (s *state) defaults(namespace string) map[string]map[string]any {
 	out := map[string]map[string]any{"limits": {}, "requests": {}}
-	for _, it := range s.byKind[limitRangeKind] {
-		if it.id.Namespace != namespace {
+	for _, it := range s.OfKind(index.LimitRange) {
+		if it.ID.Namespace != namespace {
 			continue
 		}
-		for _, l := range nested.Maps(it.spec, "limits") {
+		for _, l := range nested.Maps(it.Spec, "limits") {
 			if nested.String(l, "type") != "Container" {
 				continue
 			}
@@ -78,21 +79,21 @@ func ownLimit(c container, part, name string) any {
 }
 
 // quotas reports quotas that are too small for the workloads in the repository.
-func (c *checker) quotas() {
-	for _, it := range c.byKind[quotaKind] {
-		if nested.Field(it.spec, "scopes") != nil || nested.Field(it.spec, "scopeSelector") != nil {
+func quotas(c *checker) {
+	for _, it := range c.OfKind(index.ResourceQuota) {
+		if nested.Field(it.Spec, "scopes") != nil || nested.Field(it.Spec, "scopeSelector") != nil {
 			continue
 		}
-		hard := nested.Map(it.spec, "hard")
+		hard := nested.Map(it.Spec, "hard")
 		for _, name := range slices.Sorted(maps.Keys(hard)) {
 			most, ok := quantity(hard[name])
 			if !ok {
 				continue
 			}
 			if part, res, compute := computeQuota(name); compute {
-				c.computeQuota(it, name, part, res, most)
+				sumQuota(c, it, name, part, res, most)
 			} else {
-				c.countQuota(it, name, most)
+				countQuota(c, it, name, most)
 			}
 		}
 	}
@@ -111,22 +112,22 @@ func computeQuota(name string) (part, res string, ok bool) {
 	return "", "", false
 }
 
-func (c *checker) computeQuota(it *item, name, part, res string, most resource.Quantity) {
-	defaults := c.defaults(it.id.Namespace)
+func sumQuota(c *checker, it *item, name, part, res string, most resource.Quantity) {
+	defaults := c.defaults(it.ID.Namespace)
 	var total resource.Quantity
-	for _, w := range c.inNamespace[it.id.Namespace] {
+	for _, w := range c.inNamespace[it.ID.Namespace] {
 		pod, silent := podAsks(w, part, res, defaults)
 		if silent != "" {
-			c.report(w.item, finding{rule: "quota-needs-resources", subject: name,
-				message: fmt.Sprintf("%s of %s has no %s of %s, which %s (%s) requires", silent, w.id, part, res, it.id, it.Origin)})
+			c.report(w.Item, finding{rule: "quota-needs-resources", subject: name,
+				message: fmt.Sprintf("%s of %s has no %s of %s, which %s (%s) requires", silent, w.ID, part, res, it.ID, it.Origin)})
 		}
-		for range min(c.replicas(w), 10_000) {
+		for range min(replicas(w), 10_000) {
 			total.Add(pod)
 		}
 	}
 	if total.Cmp(most) > 0 {
 		c.report(it, finding{rule: "quota-too-small", subject: name,
-			message: fmt.Sprintf("%s allows %s %s, but the workloads request %s", it.id, most.String(), name, total.String())})
+			message: fmt.Sprintf("%s allows %s %s, but the workloads request %s", it.ID, most.String(), name, total.String())})
 	}
 }
 
@@ -134,10 +135,10 @@ func (c *checker) computeQuota(it *item, name, part, res string, most resource.Q
 // container without a value.
 func podAsks(w *workload, part, res string, defaults map[string]map[string]any) (sum resource.Quantity, silent string) {
 	var first resource.Quantity
-	for _, x := range w.containers() {
+	for _, x := range containers(w) {
 		q, ok := asks(x, part, res, defaults)
 		switch {
-		case !ok && silent == "" && nested.Field(w.pod, "resources") == nil:
+		case !ok && silent == "" && nested.Field(w.Pod, "resources") == nil:
 			silent = x.name
 		case x.init && nested.String(x.raw, "restartPolicy") != "Always":
 			if q.Cmp(first) > 0 {
@@ -155,25 +156,25 @@ func podAsks(w *workload, part, res string, defaults map[string]map[string]any) 
 
 // counted contains the object counts that a quota can limit.
 var counted = map[string]schema.GroupKind{
-	"services": serviceKind, "secrets": secretKind, "configmaps": configMapKind, "persistentvolumeclaims": claimKind,
-	"count/services": serviceKind, "count/secrets": secretKind, "count/configmaps": configMapKind,
-	"count/persistentvolumeclaims": claimKind, "count/deployments.apps": {Group: "apps", Kind: "Deployment"},
-	"count/statefulsets.apps": statefulSetKind, "count/jobs.batch": jobKind, "count/ingresses.networking.k8s.io": ingressKind,
+	"services": index.Service, "secrets": index.Secret, "configmaps": configMapKind, "persistentvolumeclaims": index.Claim,
+	"count/services": index.Service, "count/secrets": index.Secret, "count/configmaps": configMapKind,
+	"count/persistentvolumeclaims": index.Claim, "count/deployments.apps": {Group: "apps", Kind: "Deployment"},
+	"count/statefulsets.apps": index.StatefulSet, "count/jobs.batch": index.Job, "count/ingresses.networking.k8s.io": index.Ingress,
 }
 
-func (c *checker) countQuota(it *item, name string, most resource.Quantity) {
+func countQuota(c *checker, it *item, name string, most resource.Quantity) {
 	has := int64(0)
 	if name == "pods" || name == "count/pods" {
-		for _, w := range c.inNamespace[it.id.Namespace] {
-			has += c.replicas(w)
+		for _, w := range c.inNamespace[it.ID.Namespace] {
+			has += replicas(w)
 		}
 	} else {
 		gk, ok := counted[name]
 		if !ok {
 			return
 		}
-		for _, other := range c.byKind[gk] {
-			if other.id.Namespace == it.id.Namespace {
+		for _, other := range c.OfKind(gk) {
+			if other.ID.Namespace == it.ID.Namespace {
 				has++
 			}
 		}
@@ -183,27 +184,27 @@ func (c *checker) countQuota(it *item, name string, most resource.Quantity) {
 	}
 	if has > most.Value() {
 		c.report(it, finding{rule: "quota-too-small", subject: name,
-			message: fmt.Sprintf("%s allows %s %s, but the repository has %d", it.id, most.String(), name, has)})
+			message: fmt.Sprintf("%s allows %s %s, but the repository has %d", it.ID, most.String(), name, has)})
 	}
 }
 
 // limitRanges reports containers that violate a LimitRange of their namespace.
-func (c *checker) limitRanges() {
-	for _, it := range c.byKind[limitRangeKind] {
-		for _, l := range nested.Maps(it.spec, "limits") {
+func limitRanges(c *checker) {
+	for _, it := range c.OfKind(index.LimitRange) {
+		for _, l := range nested.Maps(it.Spec, "limits") {
 			if nested.String(l, "type") != "Container" {
 				continue
 			}
-			for _, w := range c.inNamespace[it.id.Namespace] {
-				for _, x := range w.containers() {
-					c.withinRange(it, l, w, x)
+			for _, w := range c.inNamespace[it.ID.Namespace] {
+				for _, x := range containers(w) {
+					withinRange(c, it, l, w, x)
 				}
 			}
 		}
 	}
 }
 
-func (c *checker) withinRange(it *item, limit map[string]any, w *workload, x container) {
+func withinRange(c *checker, it *item, limit map[string]any, w *workload, x container) {
 	for _, bound := range []string{"max", "min"} {
 		for _, res := range slices.Sorted(maps.Keys(nested.Map(limit, bound))) {
 			most, ok := quantity(nested.Map(limit, bound)[res])
@@ -214,9 +215,9 @@ func (c *checker) withinRange(it *item, limit map[string]any, w *workload, x con
 				q, given := quantity(nested.Map(x.raw, "resources", part)[res])
 				outside := bound == "max" && q.Cmp(most) > 0 || bound == "min" && q.Cmp(most) < 0
 				if given && outside && (bound != "min" || part != "limits") {
-					c.report(w.item, finding{rule: "limit-range-refuses", subject: x.name + " " + part + "." + res,
+					c.report(w.Item, finding{rule: "limit-range-refuses", subject: x.name + " " + part + "." + res,
 						message: fmt.Sprintf("%s has %s of %s %s, and %s (%s) has the %s %s",
-							x.name, part, res, q.String(), it.id, it.Origin, bound, most.String())})
+							x.name, part, res, q.String(), it.ID, it.Origin, bound, most.String())})
 				}
 			}
 		}

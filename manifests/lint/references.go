@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
@@ -51,7 +52,7 @@ func (r reader) add(gk schema.GroupKind, namespace, name, how string, options ..
 }
 
 func (r reader) local(gk schema.GroupKind, name, how string, options ...func(*reference)) {
-	r.add(gk, r.from.id.Namespace, name, how, options...)
+	r.add(gk, r.from.ID.Namespace, name, how, options...)
 }
 
 func soft(r *reference) { r.soft = true }
@@ -67,28 +68,28 @@ func (s *state) readReferences() []reference {
 	var out []reference
 	for _, w := range s.workloads {
 		known := len(out)
-		w.references(reader{w.item, &out})
-		if _, plain := workloads.Path(w.id.GroupKind()); !plain {
+		podReferences(w, reader{w.Item, &out})
+		if !plainPods(w.Item) {
 			for i := range out[known:] {
 				out[known+i].guessed = true
 			}
 		}
 	}
-	for _, it := range s.items {
+	for _, it := range s.Items {
 		r := reader{it, &out}
-		if read := readers[it.id.GroupKind()]; read != nil {
+		if read := readers[it.ID.GroupKind()]; read != nil {
 			read(r)
 		}
-		for _, need := range it.facts().Needs {
-			for _, id := range need.IDs(it.raw, it.id.Namespace) {
+		for _, need := range it.Facts().Needs {
+			for _, id := range need.IDs(it.Raw, it.ID.Namespace) {
 				r.add(id.GroupKind(), id.Namespace, id.Name, need.How, func(added *reference) { added.declared = true })
 			}
 		}
-		if path := it.facts().ScaleTarget; path != "" {
-			r.target(nested.Map(it.raw, path.Fields()...))
+		if path := it.Facts().ScaleTarget; path != "" {
+			r.target(nested.Map(it.Raw, path.Fields()...))
 		}
 		if namespace, reads := s.credentialsOf(it); reads {
-			r.credentials(it.spec, "spec", namespace)
+			r.credentials(it.Spec, "spec", namespace)
 		}
 		gitopsReferences(r)
 	}
@@ -97,27 +98,27 @@ func (s *state) readReferences() []reference {
 
 // readers contains the functions for the kinds of Kubernetes without pods.
 var readers = map[schema.GroupKind]func(reader){
-	accountKind:        accountReferences,
-	claimKind:          func(r reader) { r.storage(r.from.raw, "it claims storage of") },
-	ingressKind:        ingressReferences,
-	gatewayKind:        gatewayReferences,
-	roleBindingKind:    bindingReferences,
-	clusterBindingKind: bindingReferences,
-	{Group: "autoscaling.k8s.io", Kind: "VerticalPodAutoscaler"}: func(r reader) { r.target(nested.Map(r.from.spec, "targetRef")) },
+	index.ServiceAccount:     accountReferences,
+	index.Claim:              func(r reader) { r.storage(r.from.Raw, "it claims storage of") },
+	index.Ingress:            ingressReferences,
+	gatewayKind:              gatewayReferences,
+	index.RoleBinding:        bindingReferences,
+	index.ClusterRoleBinding: bindingReferences,
+	{Group: "autoscaling.k8s.io", Kind: "VerticalPodAutoscaler"}: func(r reader) { r.target(nested.Map(r.from.Spec, "targetRef")) },
 }
 
-func (w *workload) references(r reader) {
-	for _, ref := range workloads.References(w.pod) {
+func podReferences(w *workload, r reader) {
+	for _, ref := range workloads.References(w.Pod) {
 		if ref.Use == workloads.Account && ref.Name == "default" {
 			continue
 		}
 		for _, key := range append([]string{""}, ref.Keys...) {
-			r.add(ref.Kind, ref.Namespace(w.id.Namespace), ref.Name, describeUse(ref), optionally(ref.Optional), entry(key),
+			r.add(ref.Kind, ref.Namespace(w.ID.Namespace), ref.Name, describeUse(ref), optionally(ref.Optional), entry(key),
 				func(added *reference) { added.soft = ref.Use == workloads.ImagePull })
 		}
 	}
-	if w.is(statefulSetKind) {
-		for _, t := range nested.Maps(w.spec, "volumeClaimTemplates") {
+	if w.Is(index.StatefulSet) {
+		for _, t := range nested.Maps(w.Spec, "volumeClaimTemplates") {
 			r.storage(t, "its claim template "+nested.String(t, "metadata", "name")+" claims storage of")
 		}
 	}
@@ -149,31 +150,31 @@ func describeUse(ref workloads.Reference) string {
 
 func (r reader) storage(claim map[string]any, how string) {
 	class, _ := builtin.ClaimClass(claim)
-	r.add(storageClassKind, "", class, how)
+	r.add(index.StorageClass, "", class, how)
 }
 
 func accountReferences(r reader) {
-	for _, s := range nested.Maps(r.from.raw, "imagePullSecrets") {
-		r.local(secretKind, nested.String(s, "name"), "pods that run as it pull images with", soft)
+	for _, s := range nested.Maps(r.from.Raw, "imagePullSecrets") {
+		r.local(index.Secret, nested.String(s, "name"), "pods that run as it pull images with", soft)
 	}
-	for _, s := range nested.Maps(r.from.raw, "secrets") {
-		r.local(secretKind, nested.String(s, "name"), "pods that run as it may mount", soft)
+	for _, s := range nested.Maps(r.from.Raw, "secrets") {
+		r.local(index.Secret, nested.String(s, "name"), "pods that run as it may mount", soft)
 	}
 }
 
 func ingressReferences(r reader) {
-	r.add(ingressClassKind, "", nested.String(r.from.spec, "ingressClassName"), "its class is")
-	for _, t := range nested.Maps(r.from.spec, "tls") {
-		r.local(secretKind, nested.String(t, "secretName"), "it answers TLS with", soft)
+	r.add(index.IngressClass, "", nested.String(r.from.Spec, "ingressClassName"), "its class is")
+	for _, t := range nested.Maps(r.from.Spec, "tls") {
+		r.local(index.Secret, nested.String(t, "secretName"), "it answers TLS with", soft)
 	}
 }
 
 func gatewayReferences(r reader) {
-	r.add(gatewayClassKind, "", nested.String(r.from.spec, "gatewayClassName"), "its class is")
-	for _, l := range nested.Maps(r.from.spec, "listeners") {
+	r.add(gatewayClassKind, "", nested.String(r.from.Spec, "gatewayClassName"), "its class is")
+	for _, l := range nested.Maps(r.from.Spec, "listeners") {
 		for _, c := range nested.Maps(l, "tls", "certificateRefs") {
 			if kind := cmp.Or(nested.String(c, "kind"), "Secret"); kind == "Secret" && nested.String(c, "group") == "" {
-				r.add(secretKind, cmp.Or(nested.String(c, "namespace"), r.from.id.Namespace), nested.String(c, "name"),
+				r.add(index.Secret, cmp.Or(nested.String(c, "namespace"), r.from.ID.Namespace), nested.String(c, "name"),
 					"its listener "+nested.String(l, "name")+" answers TLS with", soft)
 			}
 		}
@@ -181,11 +182,11 @@ func gatewayReferences(r reader) {
 }
 
 func bindingReferences(r reader) {
-	switch name := nested.String(r.from.raw, "roleRef", "name"); nested.String(r.from.raw, "roleRef", "kind") {
+	switch name := nested.String(r.from.Raw, "roleRef", "name"); nested.String(r.from.Raw, "roleRef", "kind") {
 	case "Role":
-		r.local(roleKind, name, "it grants")
+		r.local(index.Role, name, "it grants")
 	case "ClusterRole":
-		r.add(clusterRoleKind, "", name, "it grants")
+		r.add(index.ClusterRole, "", name, "it grants")
 	}
 }
 

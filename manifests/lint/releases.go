@@ -8,7 +8,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/decay/removals"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 var releaseRules = []Rule{
@@ -46,15 +48,15 @@ func (f finding) withCaveat(reason string) finding {
 	return f
 }
 
-// nextAPIs finds the API versions that the next release removes. kinds reports those that the table
+// nextAPIs finds the API versions that the next release removes. unknownKinds reports those that the table
 // of built-in kinds lacks.
-func (c *checker) nextAPIs() {
+func nextAPIs(c *checker) {
 	for _, r := range removals.All(removals.API) {
 		gvk := schema.FromAPIVersionAndKind(r.Scope, r.Name)
-		if minor(r.In) != c.release+1 || c.lookup(gvk.GroupKind(), gvk.Version) == nil {
+		if minor(r.In) != c.release+1 || lookup(gvk.GroupKind(), gvk.Version) == nil {
 			continue
 		}
-		users := slices.DeleteFunc(slices.Clone(c.byKind[gvk.GroupKind()]), func(it *item) bool { return it.gvk != gvk })
+		users := slices.DeleteFunc(slices.Clone(c.OfKind(gvk.GroupKind())), func(it *item) bool { return it.GVK != gvk })
 		f := finding{rule: "deprecated-api", subject: r.Scope + " " + r.Name}
 		if r.Detail != "" {
 			f.fix = fmt.Sprintf("Write it as %s when you upgrade.", r.Detail)
@@ -64,49 +66,49 @@ func (c *checker) nextAPIs() {
 }
 
 // removedFields finds fields that the API server still accepts, but that have no effect.
-func (c *checker) removedFields() {
+func removedFields(c *checker) {
 	for _, w := range c.workloads {
-		for _, volume := range nested.Maps(w.pod, "volumes") {
-			c.removedVolumes(w.item, volume, func() string { return c.volumeCaveat(w) })
+		for _, volume := range nested.Maps(w.Pod, "volumes") {
+			removedVolumes(c, w.Item, volume, func() string { return volumeCaveat(w) })
 		}
-		for name := range nested.Map(w.template, "metadata", "annotations") {
-			c.removedAnnotation(w, name)
+		for name := range nested.Map(w.Template, "metadata", "annotations") {
+			removedAnnotation(c, w, name)
 		}
 	}
-	for _, it := range c.byKind[schema.GroupKind{Kind: "PersistentVolume"}] {
-		c.removedVolumes(it, it.spec, func() string { return "pods that use this volume do not start" })
+	for _, it := range c.OfKind(index.Volume) {
+		removedVolumes(c, it, it.Spec, func() string { return "pods that use this volume do not start" })
 	}
-	for _, it := range c.byKind[storageClassKind] {
-		provisioner := strings.ReplaceAll(nested.String(it.raw, "provisioner"), "-", "")
+	for _, it := range c.OfKind(index.StorageClass) {
+		provisioner := strings.ReplaceAll(nested.String(it.Raw, "provisioner"), "-", "")
 		for _, r := range removals.All(removals.Volume) {
 			if strings.EqualFold(provisioner, "kubernetes.io/"+r.Name) {
-				c.removedVolume(it, r.Name, func() string { return "claims of this class stay pending" })
+				removedVolume(c, it, r.Name, func() string { return "claims of this class stay pending" })
 			}
 		}
 	}
 }
 
 // removedVolumes checks the type of a volume. Helm values and patches leave a replaced type as null.
-func (c *checker) removedVolumes(it *item, volume map[string]any, caveat func() string) {
+func removedVolumes(c *checker, it *item, volume map[string]any, caveat func() string) {
 	for source, content := range volume {
 		if content != nil {
-			c.removedVolume(it, source, caveat)
+			removedVolume(c, it, source, caveat)
 		}
 	}
 }
 
 // volumeCaveat returns why a cluster may come up although a volume of a workload cannot be mounted.
-func (c *checker) volumeCaveat(w *workload) string {
-	if !slices.Contains(c.inNamespace[w.id.Namespace], w) {
+func volumeCaveat(w *workload) string {
+	if !plainPods(w.Item) {
 		return "its controller may replace the volume"
 	}
-	return w.dispensable()
+	return images.Dispensable(w.Object)
 }
 
 // gitRepoGate enables gitRepo volumes again until it is locked.
 const gitRepoGate = "GitRepoVolumeDriver"
 
-func (c *checker) removedVolume(it *item, source string, caveat func() string) {
+func removedVolume(c *checker, it *item, source string, caveat func() string) {
 	r, ok := removals.Find(removals.Volume, "", source)
 	if !ok || minor(r.In) > c.release+1 {
 		return
@@ -122,19 +124,19 @@ func (c *checker) removedVolume(it *item, source string, caveat func() string) {
 	c.report(it, removedIn(c.release, in, f, "volume type "+source+" of {}", how))
 }
 
-func (c *checker) removedAnnotation(w *workload, name string) {
+func removedAnnotation(c *checker, w *workload, name string) {
 	for _, r := range removals.All(removals.Annotation) {
 		rest, ok := strings.CutPrefix(name, r.Name)
-		if !ok || rest != "" && !strings.HasSuffix(r.Name, "/") || minor(r.In) > c.release+1 || w.sets(r.Detail) {
+		if !ok || rest != "" && !strings.HasSuffix(r.Name, "/") || minor(r.In) > c.release+1 || sets(w, r.Detail) {
 			continue
 		}
 		f := finding{rule: "removed-field", severity: Note, subject: r.Name, fix: "Set " + r.Detail + " instead."}
-		c.report(w.item, removedIn(c.release, minor(r.In), f, "annotation "+strings.TrimSuffix(r.Name, "/")+" of {}", "disabled"))
+		c.report(w.Item, removedIn(c.release, minor(r.In), f, "annotation "+strings.TrimSuffix(r.Name, "/")+" of {}", "disabled"))
 	}
 }
 
 // sets reports whether the pod or one of its security contexts has a field.
-func (w *workload) sets(field string) bool {
-	return w.pod[field] != nil || nested.Field(w.pod, "securityContext", field) != nil ||
-		slices.ContainsFunc(w.containers(), func(x container) bool { return nested.Field(x.raw, "securityContext", field) != nil })
+func sets(w *workload, field string) bool {
+	return w.Pod[field] != nil || nested.Field(w.Pod, "securityContext", field) != nil ||
+		slices.ContainsFunc(containers(w), func(x container) bool { return nested.Field(x.raw, "securityContext", field) != nil })
 }

@@ -37,7 +37,7 @@ var earlyRemovals = parseRemovals(`
 
 // removalOf returns the removal of a version of a built-in kind. Its replacement exists in the
 // release of the new cluster.
-func (c *checker) removalOf(gvk schema.GroupVersionKind) (removal, bool) {
+func removalOf(c *checker, gvk schema.GroupVersionKind) (removal, bool) {
 	if r, ok := earlyRemovals[gvk]; ok || !prerelease(gvk.Version) {
 		return r, ok
 	}

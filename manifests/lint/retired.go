@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 const (
@@ -55,22 +56,22 @@ type Remark struct {
 }
 
 // withCluster returns the items, followed by those of Sources.Cluster.
-func (c *checker) withCluster() []*item {
-	items := slices.Clone(c.items)
+func withCluster(c *checker) []*item {
+	items := slices.Clone(c.Items)
 	for _, o := range c.in.Sources.Cluster {
-		items = append(items, &item{Object: o, id: o.ID(), spec: nested.Map(o.Object, "spec"), annotations: o.GetAnnotations()})
+		items = append(items, index.NewItem(o))
 	}
 	return items
 }
 
 // retiredSources compares the images of pods and the addresses of repositories with the table.
-func (c *checker) retiredSources() {
+func retiredSources(c *checker) {
 	if c.in.Now.IsZero() {
 		return
 	}
-	c.retiredImages()
-	for _, it := range c.withCluster() {
-		c.retiredAddresses(it)
+	retiredImages(c)
+	for _, it := range withCluster(c) {
+		retiredAddresses(c, it)
 	}
 	if table := retired.Builtin(); table.Stale(c.in.Now) {
 		c.remarks = append(c.remarks, Remark{"table", fmt.Sprintf("The table of retired sources is from %s, more than six months ago, "+
@@ -78,67 +79,67 @@ func (c *checker) retiredSources() {
 	}
 }
 
-func (c *checker) retiredImages() {
+func retiredImages(c *checker) {
 	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, OpaqueSecrets: c.in.OpaqueSecrets}) {
-		it := c.byID[u.Object]
+		it := c.Get(u.Object)
 		if it == nil || u.Replaced != "" || u.Preloaded() {
 			continue
 		}
 		row, found := retired.Builtin().Image(u.Image)
 		repository, _ := retired.SplitImage(u.Image)
-		if !found || c.mirroredAddress("oci://"+repository) {
+		if !found || mirroredAddress(c, "oci://"+repository) {
 			continue
 		}
 		caveat := u.Caveat
 		switch {
 		case c.in.Sources.Served[u.Image]:
 			caveat = "the registry still serves this image"
-		case !it.runsJobsLater():
-			caveat = cmp.Or(caveat, it.dispensable())
+		case !runsJobsLater(it):
+			caveat = cmp.Or(caveat, images.Dispensable(it.Object))
 		}
-		c.reportRetired(it, row, u.In, fmt.Sprintf("image %s in %s", u.Image, u.In), caveat)
+		reportRetired(c, it, row, u.In, fmt.Sprintf("image %s in %s", u.Image, u.In), caveat)
 	}
 }
 
 // runsJobsLater reports whether an object is a required CronJob that is not suspended. A run does not wait for it,
 // but its Jobs fail on the new cluster.
-func (it *item) runsJobsLater() bool {
+func runsJobsLater(it *item) bool {
 	optional := it.Rules != nil && it.Rules.Optional
-	return it.id.Kind == "CronJob" && !optional && !nested.Bool(it.spec, "suspend")
+	return it.ID.Kind == "CronJob" && !optional && !nested.Bool(it.Spec, "suspend")
 }
 
-func (c *checker) retiredAddresses(it *item) {
+func retiredAddresses(c *checker, it *item) {
 	if it.NeverWritten() {
 		return
 	}
 	caveat := ""
-	if nested.Bool(it.spec, "suspend") {
+	if nested.Bool(it.Spec, "suspend") {
 		caveat = "it is suspended now"
 	}
 	check := func(field, address, chart string) {
 		row, found := retired.Builtin().URL(address, chart)
-		if found && !c.mirroredAddress(address) {
+		if found && !mirroredAddress(c, address) {
 			// The address can contain credentials, so only the row names it.
-			c.reportRetired(it, row, field, "the address in "+field, caveat)
+			reportRetired(c, it, row, field, "the address in "+field, caveat)
 		}
 	}
-	if it.is(applicationKind) {
-		sources := nested.Maps(it.spec, "sources")
+	if it.Is(applicationKind) {
+		sources := nested.Maps(it.Spec, "sources")
 		if len(sources) == 0 { // otherwise Argo CD ignores spec.source
-			sources = append(sources, nested.Map(it.spec, "source"))
+			sources = append(sources, nested.Map(it.Spec, "source"))
 		}
 		for i, source := range sources {
 			check(fmt.Sprintf("repoURL of source %d", i+1), nested.String(source, "repoURL"), nested.String(source, "chart"))
 		}
 	}
-	if facts := it.facts(); facts.Repository != "" {
-		object := it.Object.Object
+	if facts := it.Facts(); facts.Repository != "" {
+		object := it.Raw
 		check(string(facts.Repository), nested.String(object, facts.Repository.Fields()...), nested.String(object, facts.Chart.Fields()...))
 	}
 }
 
 // mirroredAddress reports whether a mirror replaces an address.
-func (c *checker) mirroredAddress(address string) bool {
+func mirroredAddress(c *checker, address string) bool {
 	return slices.ContainsFunc(c.in.Sources.Mirrors, func(from string) bool {
 		return retired.IsOCI(from) == retired.IsOCI(address) && retired.Covers(retired.Normalize(from), retired.Normalize(address))
 	})
@@ -146,7 +147,7 @@ func (c *checker) mirroredAddress(address string) bool {
 
 // reportRetired adds the finding for a row of the table. part is the place in the object, and what describes the
 // download. caveat says why a new cluster may not need it.
-func (c *checker) reportRetired(it *item, row retired.Row, part, what, caveat string) {
+func reportRetired(c *checker, it *item, row retired.Row, part, what, caveat string) {
 	f := finding{subject: part + " " + row.Pattern, message: what + ": " + row.Summary(), fix: row.Advice()}
 	switch row.Status {
 	case retired.Gone:
@@ -173,17 +174,17 @@ func (c *checker) reportRetired(it *item, row retired.Row, part, what, caveat st
 
 // operatorAPIs finds API versions that an operator has dropped, or will drop. If the manifests have the CRD, the rule
 // version-not-served decides. They never have it for the objects of Cluster API.
-func (c *checker) operatorAPIs() {
+func operatorAPIs(c *checker) {
 	if c.in.Now.IsZero() {
 		return
 	}
 	all := groups{}
-	for i, it := range c.withCluster() {
-		_, defined := c.definitions[it.id.GroupKind()]
-		if applied := i < len(c.items); applied && defined {
+	for i, it := range withCluster(c) {
+		_, defined := c.Definition(it.ID.GroupKind())
+		if applied := i < len(c.Items); applied && defined {
 			continue
 		}
-		if row, ok := retired.Builtin().API(it.GetAPIVersion(), it.id.Kind); ok {
+		if row, ok := retired.Builtin().API(it.GetAPIVersion(), it.ID.Kind); ok {
 			all.add(it, finding{rule: operatorAPI, subject: row.Pattern, once: true, fix: row.Advice(),
 				message: fmt.Sprintf("version %s of {} may not be served: %s", row.Pattern, row.Reason)})
 		}

@@ -15,20 +15,20 @@ import (
 // installer returns the object that installs the CRDs of an API group when the cluster runs, or nil.
 func (s *state) installer(group string) *item {
 	id, _ := s.produced.Installer(group)
-	return s.byID[id]
+	return s.Get(id)
 }
 
 // installedLater reports whether a kind exists only after its installer has run.
 func (s *state) installedLater(gk schema.GroupKind) bool {
-	_, defined := s.definitions[gk]
+	_, defined := s.Definition(gk)
 	_, given := s.known[gk]
 	return !defined && !given && builtin.Lookup(gk) == nil && s.installer(gk.Group) != nil
 }
 
 // deadlocks reports those that the check of waves does not.
-func (c *checker) deadlocks(graph *order.Graph) {
+func deadlocks(c *checker, graph *order.Graph) {
 	for _, d := range graph.Deadlocks {
-		it, needed := c.byID[d.Workload], c.byID[d.Needs]
+		it, needed := c.Get(d.Workload), c.Get(d.Needs)
 		if it == nil || c.bootstrapSecrets[d.Needs] || needed != nil && needed.Origin.Unit == it.Origin.Unit && blocking[d.Needs.GroupKind()] {
 			continue
 		}
@@ -38,17 +38,17 @@ func (c *checker) deadlocks(graph *order.Graph) {
 
 // waitingFor returns the definitions that are left to Flux and need one of the objects to be
 // reconciled first. They cannot install its controller.
-func (c *checker) waitingFor(objects []*item) (definitions []*item) {
+func waitingFor(c *checker, objects []*item) (definitions []*item) {
 	for _, u := range c.in.Units {
 		maker, _ := c.produced.Maker(u.Input)
-		if it := c.byID[u.Definition]; u.Delegated() && (slices.Contains(objects, it) || slices.Contains(objects, c.byID[maker])) {
+		if it := c.Get(u.Definition); u.Delegated() && (slices.Contains(objects, it) || slices.Contains(objects, c.Get(maker))) {
 			definitions = append(definitions, it)
 		}
 	}
 	return definitions
 }
 
-func (c *checker) units() map[string]manifests.Unit {
+func unitsByName(c *checker) map[string]manifests.Unit {
 	byName := map[string]manifests.Unit{}
 	for _, u := range c.in.Units {
 		byName[u.Name] = u
@@ -57,45 +57,45 @@ func (c *checker) units() map[string]manifests.Unit {
 }
 
 // besideRelease reports custom resources whose CRD comes from a unit that their own Kustomization declares.
-func (c *checker) besideRelease() {
+func besideRelease(c *checker) {
 	all := groups{}
-	units := c.units()
-	for _, it := range c.items {
-		crd, defined := c.definitions[it.id.GroupKind()]
+	units := unitsByName(c)
+	for _, it := range c.Items {
+		crd, defined := c.Definition(it.ID.GroupKind())
 		// The kinds of Flux exist before it reads a Kustomization.
 		if !defined ||
-			crd.by.Origin.Unit == it.Origin.Unit ||
-			tool(it.id.Group) == "fluxcd.io" ||
+			crd.By.Origin.Unit == it.Origin.Unit ||
+			tool(it.ID.Group) == "fluxcd.io" ||
 			units[it.Origin.Unit].Definition.GroupKind() != fluxKind {
 			continue
 		}
-		if by := c.byID[units[crd.by.Origin.Unit].Definition]; by != nil && by.Origin.Unit == it.Origin.Unit {
-			all.add(it, finding{rule: "resource-beside-its-release", subject: by.id.String(),
+		if by := c.Get(units[crd.By.Origin.Unit].Definition); by != nil && by.Origin.Unit == it.Origin.Unit {
+			all.add(it, finding{rule: "resource-beside-its-release", subject: by.ID.String(),
 				message: fmt.Sprintf("Flux would be stuck on a new cluster: "+
-					"%s has {}, but the CRD comes from %s, which it has not applied yet", it.Origin.Unit, by.id)})
+					"%s has {}, but the CRD comes from %s, which it has not applied yet", it.Origin.Unit, by.ID)})
 		}
 	}
 	all.report(c)
 }
 
 // startChecks reports objects that an operator ignores, because a CRD is missing when it starts.
-func (c *checker) startChecks() {
+func startChecks(c *checker) {
 	for _, operator := range kinds.Controllers() {
 		check := operator.NeedsAtStart
 		if check == nil {
 			continue
 		}
-		users := slices.DeleteFunc(slices.Clone(c.items), func(it *item) bool { return !check.UsedBy(it.Unstructured) })
-		at := slices.IndexFunc(c.items, func(it *item) bool { return operator.RunsIn(it.Unstructured) })
+		users := slices.DeleteFunc(slices.Clone(c.Items), func(it *item) bool { return !check.UsedBy(it.Unstructured) })
+		at := slices.IndexFunc(c.Items, func(it *item) bool { return operator.RunsIn(it.Unstructured) })
 		if _, exists := c.known[check.GroupKind()]; exists || at < 0 {
 			continue
 		}
 		f := finding{rule: "crd-needed-at-start", subject: check.CRD}
-		switch crd, defined := c.definitions[check.GroupKind()]; {
+		switch crd, defined := c.Definition(check.GroupKind()); {
 		case !defined:
 			f.by = c.definedBy(check.GroupKind().Group)
 			f.message = fmt.Sprintf("%s ignores {}, because the CRD %s is missing", operator.Name, check.CRD)
-		case !c.precedes(crd.by, c.items[at]):
+		case !precedes(c, crd.By, c.Items[at]):
 			f.severity = Warning
 			f.message = fmt.Sprintf("%s ignores {} if it starts before the CRD %s exists, and no declared order prevents that",
 				operator.Name, check.CRD)
@@ -107,8 +107,8 @@ func (c *checker) startChecks() {
 }
 
 // precedes reports whether Flux or Argo CD applies a CRD before an object.
-func (c *checker) precedes(crd, it *item) bool {
-	units := c.units()
+func precedes(c *checker, crd, it *item) bool {
+	units := unitsByName(c)
 	if crd.Origin.Unit == it.Origin.Unit {
 		first, _ := placed(crd)
 		second, _ := placed(it)
@@ -121,7 +121,7 @@ func (c *checker) precedes(crd, it *item) bool {
 		for _, d := range unit.After {
 			before = append(before, d.Unit)
 		}
-		if definition := c.byID[unit.Definition]; definition != nil {
+		if definition := c.Get(unit.Definition); definition != nil {
 			before = append(before, definition.Origin.Unit)
 		}
 	}

@@ -12,6 +12,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/sealedsecrets"
 )
@@ -22,25 +24,25 @@ var sealedSecretKind = schema.GroupKind{Group: "bitnami.com", Kind: "SealedSecre
 const sealedAttempts = 3000
 
 // sealingKey reports whether an object is a Secret with a key of Sealed Secrets, by its label or name.
-func (c *checker) sealingKey(it *item) bool {
-	_, labeled := it.labels[sealedsecrets.KeyLabel]
-	return it.is(secretKind) && (labeled || strings.HasPrefix(it.id.Name, sealedSecretsName) || c.keyPrefix(it.id))
+func sealingKey(c *checker, it *item) bool {
+	_, labeled := it.Labels[sealedsecrets.KeyLabel]
+	return it.Is(index.Secret) && (labeled || strings.HasPrefix(it.ID.Name, sealedSecretsName) || keyPrefix(c, it.ID))
 }
 
 // keyPrefix reports whether a controller of Sealed Secrets is told to load the Secret by its name.
-func (c *checker) keyPrefix(id manifests.ID) bool {
+func keyPrefix(c *checker, id manifests.ID) bool {
 	if c.keyNames != nil {
 		return c.keyNames[id]
 	}
 	c.keyNames = map[manifests.ID]bool{}
 	for _, w := range c.workloads {
-		for _, x := range w.containers() {
+		for _, x := range containers(w) {
 			args := nested.Strings(x.raw, "args")
 			for i, arg := range args {
 				if name, ok := strings.CutPrefix(arg, "--key-prefix="); ok {
-					c.keyNames[w.in(secretKind, name)] = true
+					c.keyNames[w.Beside(index.Secret, name)] = true
 				} else if i > 0 && args[i-1] == "--key-prefix" {
-					c.keyNames[w.in(secretKind, arg)] = true
+					c.keyNames[w.Beside(index.Secret, arg)] = true
 				}
 			}
 		}
@@ -60,7 +62,7 @@ type sealingKeys struct {
 }
 
 func (k *sealingKeys) add(it *item, key string) {
-	switch name := it.id.String(); {
+	switch name := it.ID.String(); {
 	case k.secrets[name] != nil:
 	case unknownValue(key):
 		k.hidden = true
@@ -76,26 +78,26 @@ func unknownValue(value string) bool {
 	return strings.Contains(value, render.Ciphertext) || strings.Contains(value, "${")
 }
 
-func (c *checker) findSealingKeys() *sealingKeys {
+func findSealingKeys(c *checker) *sealingKeys {
 	k := &sealingKeys{ring: sealedsecrets.Ring{Attempts: sealedAttempts}, secrets: map[string]*item{}}
 	seen := map[manifests.ID]bool{}
 	for _, s := range c.in.Given {
 		it := givenItem(s)
-		if seen[it.id] = len(s.Data) > 0; seen[it.id] && c.sealingKey(it) {
+		if seen[it.ID] = len(s.Data) > 0; seen[it.ID] && sealingKey(c, it) {
 			k.add(it, string(s.Data["tls.key"]))
 		}
 	}
 	for id := range c.bootstrapSecrets {
-		k.hidden = k.hidden || !seen[id] && c.sealingKey(&item{id: id})
+		k.hidden = k.hidden || !seen[id] && sealingKey(c, &item{ID: id})
 	}
-	for _, it := range c.byKind[secretKind] {
-		_, labeled := it.labels[sealedsecrets.KeyLabel]
-		if key := secretValue(it, "tls.key"); labeled || key != "" && c.sealingKey(it) {
+	for _, it := range c.OfKind(index.Secret) {
+		_, labeled := it.Labels[sealedsecrets.KeyLabel]
+		if key := secretValue(it, "tls.key"); labeled || key != "" && sealingKey(c, it) {
 			k.add(it, key)
 		}
 	}
-	for _, it := range c.items {
-		if labels := it.facts().SecretLabels; labels != "" && it.text(labels+"."+sealedsecrets.KeyLabel) != "" {
+	for _, it := range c.Items {
+		if labels := it.Facts().SecretLabels; labels != "" && it.Text(labels+"."+sealedsecrets.KeyLabel) != "" {
 			k.hidden = true
 		}
 	}
@@ -104,10 +106,10 @@ func (c *checker) findSealingKeys() *sealingKeys {
 
 // secretValue returns a value of a Secret. An unknown value is returned as it is.
 func secretValue(it *item, key string) string {
-	if plain := nested.String(it.raw, "stringData", key); plain != "" {
+	if plain := nested.String(it.Raw, "stringData", key); plain != "" {
 		return plain
 	}
-	encoded := nested.String(it.raw, "data", key)
+	encoded := nested.String(it.Raw, "data", key)
 	if unknownValue(encoded) {
 		return encoded
 	}
@@ -116,17 +118,17 @@ func secretValue(it *item, key string) string {
 
 // sealedSecrets reports SealedSecrets that the keys in the repository and in the bootstrap Secrets do
 // not open. A new controller creates a new key, which cannot decrypt them.
-func (c *checker) sealedSecrets() {
-	sealed := c.byKind[sealedSecretKind]
+func sealedSecrets(c *checker) {
+	sealed := c.OfKind(sealedSecretKind)
 	if len(sealed) == 0 {
 		return
 	}
-	keys := c.findSealingKeys()
+	keys := findSealingKeys(c)
 	c.reportAll(keys.invalid, finding{rule: "sealed-secrets-key", severity: Warning, subject: "invalid",
 		message: "{} has no RSA private key of at most 8192 bits in tls.key", fix: "Copy the Secret from the running cluster again."})
 	switch {
 	case len(keys.secrets) > 0:
-		c.unseal(sealed, keys)
+		unseal(c, sealed, keys)
 	case !keys.hidden:
 		c.reportAll(sealed, finding{rule: "sealed-secrets-key", subject: sealedSecretsName,
 			message: "the key of {} is not in spec.bootstrapSecrets of the plan"})
@@ -134,39 +136,39 @@ func (c *checker) sealedSecrets() {
 }
 
 // unseal tries the keys on each SealedSecret.
-func (c *checker) unseal(sealed []*item, keys *sealingKeys) {
+func unseal(c *checker, sealed []*item, keys *sealingKeys) {
 	var needed, spare, untried []*item
 	used := map[string]bool{}
 	c.unsealed = map[*item]map[string][]byte{}
 	for _, it := range sealed {
-		switch err := c.open(it, keys, used); {
+		switch err := openSealed(c, it, keys, used); {
 		case err == nil:
 		case errors.Is(err, sealedsecrets.ErrLimit):
 			untried = append(untried, it)
-		case it.dispensable() != "" || it.NeverWritten():
+		case images.Dispensable(it.Object) != "" || it.NeverWritten():
 			spare = append(spare, it)
 		default:
 			needed = append(needed, it)
 		}
 	}
-	c.reportAll(needed, c.unopened(needed, keys, Error))
-	c.reportAll(spare, c.unopened(spare, keys, Warning))
+	c.reportAll(needed, unopened(c, needed, keys, Error))
+	c.reportAll(spare, unopened(c, spare, keys, Warning))
 	c.reportAll(untried, finding{rule: "sealed-secrets-key", severity: Warning, subject: "not tried",
 		message: "the sealing keys were not tried on {}, because there are too many keys and values",
 		fix:     "Run kubeseal --re-encrypt on the SealedSecrets, and remove the old keys from the backup."})
 	for _, name := range slices.Sorted(maps.Keys(used)) {
-		c.loaded(keys.secrets[name])
+		loaded(c, keys.secrets[name])
 	}
 }
 
-// open decrypts the values of a SealedSecret and notes the keys that it used. Like the controller, it
+// openSealed decrypts the values of a SealedSecret and notes the keys that it used. Like the controller, it
 // fails if one value does.
-func (c *checker) open(it *item, keys *sealingKeys, used map[string]bool) error {
-	scope := sealedsecrets.Scope(it.id.Namespace, it.id.Name, it.annotations)
-	if it.id.Namespace == "" && it.annotations[sealedsecrets.ClusterWide] != "true" {
+func openSealed(c *checker, it *item, keys *sealingKeys, used map[string]bool) error {
+	scope := sealedsecrets.Scope(it.ID.Namespace, it.ID.Name, it.Annotations)
+	if it.ID.Namespace == "" && it.Annotations[sealedsecrets.ClusterWide] != "true" {
 		return nil // see the rule namespace-required
 	}
-	values, data := nested.StringMap(it.spec, "encryptedData"), map[string][]byte{}
+	values, data := nested.StringMap(it.Spec, "encryptedData"), map[string][]byte{}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if unknownValue(values[name]) {
 			continue
@@ -181,11 +183,11 @@ func (c *checker) open(it *item, keys *sealingKeys, used map[string]bool) error 
 	return nil
 }
 
-func (c *checker) unopened(items []*item, keys *sealingKeys, severity Severity) finding {
+func unopened(c *checker, items []*item, keys *sealingKeys, severity Severity) finding {
 	var names []string
 	for _, it := range items {
-		if !it.ignores("sealed-secrets-key") {
-			names = append(names, it.id.Namespace+"/"+it.id.Name)
+		if !ignores(it, "sealed-secrets-key") {
+			names = append(names, it.ID.Namespace+"/"+it.ID.Name)
 		}
 	}
 	f := finding{rule: "sealed-secrets-key", severity: severity, subject: "unopened",
@@ -203,20 +205,20 @@ func (c *checker) unopened(items []*item, keys *sealingKeys, severity Severity) 
 }
 
 // loaded reports a key that is needed, but that the controller does not look for.
-func (c *checker) loaded(key *item) {
+func loaded(c *checker, key *item) {
 	var namespaces []string
 	for _, w := range c.workloads {
-		if slices.ContainsFunc(w.containers(), func(x container) bool {
+		if slices.ContainsFunc(containers(w), func(x container) bool {
 			return strings.Contains(nested.String(x.raw, "image"), "sealed-secrets-controller")
 		}) {
-			namespaces = append(namespaces, w.id.Namespace)
+			namespaces = append(namespaces, w.ID.Namespace)
 		}
 	}
 	f := finding{rule: "sealed-secrets-key", severity: Warning, subject: "not loaded"}
 	switch {
-	case len(namespaces) > 0 && !contains(namespaces, key.id.Namespace):
+	case len(namespaces) > 0 && !contains(namespaces, key.ID.Namespace):
 		f.message, f.fix = "the sealing key in {} is not in the namespace of the controller", "Move it to namespace "+namespaces[0]+"."
-	case key.labels[sealedsecrets.KeyLabel] != sealedsecrets.Active && key.id.Name != sealedsecrets.DefaultKeyName && !c.keyPrefix(key.id):
+	case key.Labels[sealedsecrets.KeyLabel] != sealedsecrets.Active && key.ID.Name != sealedsecrets.DefaultKeyName && !keyPrefix(c, key.ID):
 		f.message = "the controller does not load the sealing key in {}"
 		f.fix = "Add the label " + sealedsecrets.KeyLabel + "=" + sealedsecrets.Active + " to the Secret."
 	default:

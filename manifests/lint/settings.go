@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/removals"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // Setting is a flag that an object passes to a component of Kubernetes.
@@ -23,15 +24,15 @@ type Setting struct {
 }
 
 // settings finds flags and values that keep a component from starting.
-func (c *checker) settings() {
+func settings(c *checker) {
 	for _, s := range c.in.Settings {
 		release := c.release
 		if own, err := parseRelease(s.Release); s.Release != "" && err == nil {
 			release = own
 		}
-		it := &item{Object: s.Object, id: s.Object.ID(), annotations: s.Object.GetAnnotations()}
+		it := index.NewItem(s.Object)
 		for _, r := range s.refused(release) {
-			if minor(r.In) > release+1 || r.Kind == removals.Locked && c.emulates(s) {
+			if minor(r.In) > release+1 || r.Kind == removals.Locked && emulates(c, s) {
 				continue
 			}
 			what, how, fix := describeSetting(r)
@@ -43,7 +44,7 @@ func (c *checker) settings() {
 }
 
 // emulates reports whether the component acts like an older release, in which a gate may be unlocked.
-func (c *checker) emulates(s Setting) bool {
+func emulates(c *checker, s Setting) bool {
 	return slices.ContainsFunc(c.in.Settings, func(o Setting) bool { return o.Component == s.Component && o.Flag == "emulated-version" })
 }
 

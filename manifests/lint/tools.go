@@ -20,12 +20,12 @@ var (
 // nil. Refloat then applies the manifests that the tool's objects declare, but not these
 // objects.
 func (s *state) uninstalled(gk schema.GroupKind) *gitopsTool {
-	_, defined := s.definitions[gk]
+	_, defined := s.Definition(gk)
 	_, known := s.known[gk]
 	switch {
 	case defined || known || s.subscribed(gk.Group):
 		return nil
-	case flux.Owns(gk) && len(s.byKind[fluxInstanceKind]) == 0: // the Flux Operator would install it
+	case flux.Owns(gk) && len(s.OfKind(fluxInstanceKind)) == 0: // the Flux Operator would install it
 		return fluxTool
 	case gk == applicationKind, gk == applicationSetKind, gk == projectKind:
 		return argoTool
@@ -47,7 +47,7 @@ func (t *gitopsTool) absent() finding {
 
 // unasked reports whether only a missing tool uses the reference, for example for credentials
 // or for the source of this repository.
-func (c *checker) unasked(r reference) bool {
-	tool := c.uninstalled(r.from.id.GroupKind())
+func unasked(c *checker, r reference) bool {
+	tool := c.uninstalled(r.from.ID.GroupKind())
 	return tool != nil && (r.running || tool == fluxTool && r.to.Group == sourceGroup && r.to.Name == flux.Bootstrap)
 }

@@ -39,11 +39,11 @@ type Unread struct {
 }
 
 // unread reports the definitions in Input.Unread.
-func (c *checker) unread() {
+func unread(c *checker) {
 	for _, u := range c.in.Unread {
-		it := c.byID[u.Definition]
+		it := c.Get(u.Definition)
 		if it == nil {
-			it = &item{id: u.Definition, Object: manifests.Object{Origin: u.Origin}}
+			it = &item{ID: u.Definition, Object: manifests.Object{Origin: u.Origin}}
 		}
 		c.report(it, finding{
 			rule:    NotChecked,
@@ -52,9 +52,9 @@ func (c *checker) unread() {
 			message: strings.TrimPrefix(u.Reason, u.Origin.String()+": "),
 		})
 	}
-	for _, it := range c.items {
-		if who := it.facts().Deploys; who != "" {
-			c.report(it, finding{rule: NotChecked, subject: it.id.GroupKind().String(), message: "the objects of {} were not read: " + who,
+	for _, it := range c.Items {
+		if who := it.Facts().Deploys; who != "" {
+			c.report(it, finding{rule: NotChecked, subject: it.ID.GroupKind().String(), message: "the objects of {} were not read: " + who,
 				fix: "Render them with that tool, and check the output: refloat try --rendered DIR."})
 		}
 	}
@@ -71,20 +71,21 @@ func sharedCause(obstacle manifests.Obstacle) string {
 	return ""
 }
 
-// empty reports the definitions in Input.Empty. Whether one is meant to be empty is unknown, except for a root.
-func (c *checker) empty() {
+// emptyDefinitions reports the definitions in Input.Empty. Whether one is meant to be empty is unknown, except for a root.
+func emptyDefinitions(c *checker) {
 	for _, o := range c.in.Empty {
-		it, written := c.byID[o.ID()]
+		it := c.Get(o.ID())
+		written := it != nil
 		if !written { // a generator makes it
-			it = &item{id: o.ID(), Object: o}
+			it = &item{ID: o.ID(), Object: o}
 		}
 		inPath := slices.ContainsFunc(c.in.Units, func(u manifests.Unit) bool {
 			return u.Name == o.Origin.Unit && u.Definition == manifests.ID{}
 		})
 		switch {
-		case written && inPath && it.is(applicationKind) && !strings.Contains("/"+o.Origin.File, "/templates/"): // else a chart is the root
+		case written && inPath && it.Is(applicationKind) && !strings.Contains("/"+o.Origin.File, "/templates/"): // else a chart is the root
 			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})
-		case it.is(applicationSetKind):
+		case it.Is(applicationSetKind):
 			c.report(it, finding{rule: NotChecked, subject: "no Application", message: "{} generates no Application",
 				fix: "Check its generators. If one selects clusters, pass their Secrets with --bootstrap-file."})
 		default:

@@ -4,11 +4,10 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"k8s.io/apimachinery/pkg/labels"
-
 	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/packed"
 )
@@ -39,29 +38,29 @@ var (
 )
 
 // listKeys finds duplicate entries.
-func (c *checker) listKeys() {
+func listKeys(c *checker) {
 	for _, w := range c.workloads {
-		if builtin.Lookup(w.id.GroupKind()) == nil {
+		if builtin.Lookup(w.ID.GroupKind()) == nil {
 			continue // its CRD defines the keys
 		}
 		for _, k := range podLists {
-			c.repeated(w.item, w.pod, k, "its pods")
+			repeated(c, w.Item, w.Pod, k, "its pods")
 		}
 		names := map[string]any{"containers": []any{}}
-		for _, x := range w.containers() {
+		for _, x := range containers(w) {
 			names["containers"] = append(names["containers"].([]any), x.raw)
 			for _, k := range containerLists {
-				c.repeated(w.item, x.raw, k, x.name)
+				repeated(c, w.Item, x.raw, k, x.name)
 			}
 		}
-		c.repeated(w.item, names, keyed{"containers", []string{"name"}, true}, "its pods")
+		repeated(c, w.Item, names, keyed{"containers", []string{"name"}, true}, "its pods")
 	}
-	for _, it := range c.byKind[serviceKind] {
-		c.repeated(it, it.spec, servicePorts, "it")
+	for _, it := range c.OfKind(index.Service) {
+		repeated(c, it, it.Spec, servicePorts, "it")
 	}
 }
 
-func (c *checker) repeated(it *item, of map[string]any, k keyed, who string) {
+func repeated(c *checker, it *item, of map[string]any, k keyed, who string) {
 	seen := map[string]bool{}
 	for _, e := range nested.Maps(of, k.field) {
 		key := ""
@@ -78,7 +77,7 @@ func (c *checker) repeated(it *item, of map[string]any, k keyed, who string) {
 			continue
 		}
 		f := finding{rule: "duplicate-list-key", subject: who + " " + k.field + " " + key,
-			message: fmt.Sprintf("%s of %s has %s twice in %s", who, it.id, key, k.field)}
+			message: fmt.Sprintf("%s of %s has %s twice in %s", who, it.ID, key, k.field)}
 		if !k.refused {
 			f.severity = Warning
 		}
@@ -87,17 +86,17 @@ func (c *checker) repeated(it *item, of map[string]any, k keyed, who string) {
 }
 
 // selectors reports workloads whose selector does not match their own pods.
-func (c *checker) selectors() {
+func selectors(c *checker) {
 	for _, w := range c.workloads {
-		if w.id.Group != "apps" {
+		if w.ID.Group != "apps" {
 			continue
 		}
-		raw := nested.Map(w.spec, "selector")
+		raw := nested.Map(w.Spec, "selector")
 		selector, ok := manifests.ParseSelector(raw)
-		if len(raw) == 0 || ok && !selector.Matches(labels.Set(w.podLabel)) {
-			c.report(w.item, finding{
+		if len(raw) == 0 || ok && !selector.Matches(w.PodLabels) {
+			c.report(w.Item, finding{
 				rule:    "selector-mismatch",
-				message: fmt.Sprintf("the selector of %s does not select the labels of its own pod template", w.id),
+				message: fmt.Sprintf("the selector of %s does not select the labels of its own pod template", w.ID),
 			})
 		}
 	}
@@ -114,18 +113,18 @@ const (
 )
 
 // sizes reports objects that are too large for the API server.
-func (c *checker) sizes() {
-	clientSide := len(c.byKind[applicationKind])+len(c.byKind[applicationSetKind]) > 0
-	for _, it := range c.items {
+func sizes(c *checker) {
+	clientSide := len(c.OfKind(applicationKind))+len(c.OfKind(applicationSetKind)) > 0
+	for _, it := range c.Items {
 		size := encodedSize(it)
 		switch {
 		case size > etcdBytes:
-			c.tooLarge(it, size, etcdBytes)
-		case (it.is(configMapKind) || it.is(secretKind)) && payload(it) > dataBytes:
-			c.tooLarge(it, payload(it), dataBytes)
+			tooLarge(c, it, size, etcdBytes)
+		case (it.Is(configMapKind) || it.Is(index.Secret)) && payload(it) > dataBytes:
+			tooLarge(c, it, payload(it), dataBytes)
 		case clientSide && size > annotationBytes:
 			c.report(it, finding{rule: "last-applied-too-large", message: fmt.Sprintf(
-				"%s has %d KiB, too large for the annotation of client-side apply", it.id, size>>10)})
+				"%s has %d KiB, too large for the annotation of client-side apply", it.ID, size>>10)})
 		}
 	}
 }
@@ -138,48 +137,48 @@ func encodedSize(it *item) int {
 	digest := packed.DigestOf(it.Unstructured)
 	size, found := encodedSizes.Get(digest)
 	if !found {
-		text, _ := json.Marshal(it.Unstructured.Object)
+		text, _ := json.Marshal(it.Raw)
 		size = len(text)
 		encodedSizes.Add(digest, size)
 	}
 	return size
 }
 
-func (c *checker) tooLarge(it *item, has, most int) {
+func tooLarge(c *checker, it *item, has, most int) {
 	c.report(it, finding{
 		rule:    "object-too-large",
-		message: fmt.Sprintf("%s has %d KiB, more than the %d KiB that an API server stores", it.id, has>>10, most>>10),
+		message: fmt.Sprintf("%s has %d KiB, more than the %d KiB that an API server stores", it.ID, has>>10, most>>10),
 	})
 }
 
 // payload returns the size of a Secret or ConfigMap as the API server calculates it.
 func payload(it *item) int {
 	n := 0
-	for _, v := range nested.StringMap(it.raw, "data") {
-		if it.is(secretKind) {
+	for _, v := range nested.StringMap(it.Raw, "data") {
+		if it.Is(index.Secret) {
 			n += len(v) / 4 * 3
 		} else {
 			n += len(v)
 		}
 	}
-	for _, v := range nested.StringMap(it.raw, "stringData") {
+	for _, v := range nested.StringMap(it.Raw, "stringData") {
 		n += len(v)
 	}
-	for _, v := range nested.StringMap(it.raw, "binaryData") {
+	for _, v := range nested.StringMap(it.Raw, "binaryData") {
 		n += len(v) / 4 * 3
 	}
 	return n
 }
 
 // jobs reports Jobs with a TTL. They cannot be verified after they are deleted.
-func (c *checker) jobs() {
-	for _, it := range c.byKind[jobKind] {
-		if _, ok := it.annotations[hookAnnotation]; ok || it.Rules != nil && it.Rules.Hook != nil {
+func jobs(c *checker) {
+	for _, it := range c.OfKind(index.Job) {
+		if _, ok := it.Annotations[hookAnnotation]; ok || it.Rules != nil && it.Rules.Hook != nil {
 			continue
 		}
-		if nested.Field(it.spec, "ttlSecondsAfterFinished") != nil {
+		if nested.Field(it.Spec, "ttlSecondsAfterFinished") != nil {
 			c.report(it, finding{rule: "job-vanishes", message: fmt.Sprintf("%s is deleted %d seconds after it is done",
-				it.id, nested.Int(it.spec, 0, "ttlSecondsAfterFinished"))})
+				it.ID, nested.Int(it.Spec, 0, "ttlSecondsAfterFinished"))})
 		}
 	}
 }

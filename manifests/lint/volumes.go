@@ -4,34 +4,32 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
-var volumeKind = schema.GroupKind{Kind: "PersistentVolume"}
-
 // volumes reports claims that do not get the volume on a new cluster that they have now.
-func (c *checker) volumes() {
-	for _, it := range c.byKind[claimKind] {
-		c.volumeOf(it, it.raw, it.id.Name)
+func volumes(c *checker) {
+	for _, it := range c.OfKind(index.Claim) {
+		volumeOf(c, it, it.Raw, it.ID.Name)
 	}
-	for _, it := range c.byKind[statefulSetKind] {
-		for _, template := range nested.Maps(it.spec, "volumeClaimTemplates") {
-			c.volumeOf(it, template, nested.String(template, "metadata", "name")+"-"+it.id.Name+"-0")
+	for _, it := range c.OfKind(index.StatefulSet) {
+		for _, template := range nested.Maps(it.Spec, "volumeClaimTemplates") {
+			volumeOf(c, it, template, nested.String(template, "metadata", "name")+"-"+it.ID.Name+"-0")
 		}
 	}
 }
 
-func (c *checker) volumeOf(it *item, claim map[string]any, name string) {
-	class := c.classOf(claim)
-	provisions := class != nil && class.text("provisioner") != "kubernetes.io/no-provisioner"
+func volumeOf(c *checker, it *item, claim map[string]any, name string) {
+	class := classOf(c, claim)
+	provisions := class != nil && class.Text("provisioner") != "kubernetes.io/no-provisioner"
 	switch volume := nested.String(claim, "spec", "volumeName"); {
-	case slices.ContainsFunc(c.byKind[volumeKind], func(pv *item) bool { return fits(pv, claim, it.id.Namespace, name) }):
+	case slices.ContainsFunc(c.OfKind(index.Volume), func(pv *item) bool { return fits(pv, claim, it.ID.Namespace, name) }):
 	case volume != "":
 		c.report(it, finding{
 			rule:    "missing-volume",
@@ -47,25 +45,25 @@ func (c *checker) volumeOf(it *item, claim map[string]any, name string) {
 			by:       c.brings(""),
 			message:  "{} selects no PersistentVolume of the repository",
 		})
-	case provisions && class.text("reclaimPolicy") == "Retain" && !c.in.Restored && !c.disposable(it) &&
+	case provisions && class.Text("reclaimPolicy") == "Retain" && !c.in.Restored && !disposable(c, it) &&
 		nested.Field(claim, "spec", "dataSourceRef") == nil:
 		c.report(it, finding{rule: kinds.KeptButNotFound, severity: Note, subject: name,
-			message: "{} gets an empty volume in each new cluster, and StorageClass " + class.id.Name + " keeps the old ones",
+			message: "{} gets an empty volume in each new cluster, and StorageClass " + class.ID.Name + " keeps the old ones",
 			fix:     "Set spec.data in the plan, or commit the PersistentVolume and name it in the claim."})
 	}
 }
 
-func (c *checker) disposable(it *item) bool {
-	namespace := c.find(namespaceKind, "", it.id.Namespace)
-	return it.annotations[keys.AnnotationDisposable] != "" ||
-		namespace != nil && namespace.annotations[keys.AnnotationDisposable] != ""
+func disposable(c *checker, it *item) bool {
+	namespace := c.Find(index.Namespace, "", it.ID.Namespace)
+	return it.Annotations[keys.AnnotationDisposable] != "" ||
+		namespace != nil && namespace.Annotations[keys.AnnotationDisposable] != ""
 }
 
 // classOf returns the StorageClass of a claim; nil if the repository lacks it.
-func (c *checker) classOf(claim map[string]any) *item {
+func classOf(c *checker, claim map[string]any) *item {
 	name, given := builtin.ClaimClass(claim)
-	for _, class := range c.byKind[storageClassKind] {
-		if given && class.id.Name == name || !given && class.annotations["storageclass.kubernetes.io/is-default-class"] == "true" {
+	for _, class := range c.OfKind(index.StorageClass) {
+		if given && class.ID.Name == name || !given && class.Annotations["storageclass.kubernetes.io/is-default-class"] == "true" {
 			return class
 		}
 	}
@@ -75,15 +73,15 @@ func (c *checker) classOf(claim map[string]any) *item {
 // fits reports whether a claim can bind a volume, apart from sizes and access modes.
 func fits(pv *item, claim map[string]any, namespace, name string) bool {
 	if volume := nested.String(claim, "spec", "volumeName"); volume != "" {
-		return volume == pv.id.Name
+		return volume == pv.ID.Name
 	}
-	if reserved := pv.text("spec.claimRef.name"); reserved != "" {
-		return reserved == name && pv.text("spec.claimRef.namespace") == namespace
+	if reserved := pv.Text("spec.claimRef.name"); reserved != "" {
+		return reserved == name && pv.Text("spec.claimRef.namespace") == namespace
 	}
 	selector, ok := manifests.ParseSelector(nested.Map(claim, "spec", "selector"))
 	if !ok {
 		return true // the API server reports it
 	}
 	class, given := builtin.ClaimClass(claim)
-	return selector.Matches(labels.Set(pv.labels)) && (!given || class == pv.text("spec.storageClassName"))
+	return selector.Matches(labels.Set(pv.Labels)) && (!given || class == pv.Text("spec.storageClassName"))
 }

@@ -2,28 +2,23 @@ package lint
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/labels"
-
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // webhooks reports webhooks without a backend and webhooks that block their own backend.
-func (c *checker) webhooks() {
-	for _, gk := range webhookKinds {
-		for _, it := range c.byKind[gk] {
-			for _, w := range nested.Maps(it.raw, "webhooks") {
-				c.webhook(it, w)
-			}
+func webhooks(c *checker) {
+	for _, it := range c.OfKind(index.MutatingWebhooks, index.ValidatingWebhooks) {
+		for _, w := range nested.Maps(it.Raw, "webhooks") {
+			webhook(c, it, w)
 		}
 	}
 }
 
-func (c *checker) webhook(it *item, w map[string]any) {
+func webhook(c *checker, it *item, w map[string]any) {
 	ref := nested.Map(w, "clientConfig", "service")
 	if ref == nil {
 		return // the backend is outside of the cluster
@@ -33,51 +28,51 @@ func (c *checker) webhook(it *item, w map[string]any) {
 	if !closed {
 		severity = Warning
 	}
-	b, problem := c.backendOf(ref)
+	b, problem := backendOf(c, ref)
 	if problem != "" {
-		c.report(it, finding{rule: "webhook-without-backend", severity: severity, subject: name, by: c.unless(b),
+		c.report(it, finding{rule: "webhook-without-backend", severity: severity, subject: name, by: mayBringBackend(c, b),
 			message: fmt.Sprintf("webhook %s is answered through %s", name, problem)})
 	}
-	if c.uncertified(it, w) && c.brings(b.namespace) == nil {
+	if uncertified(c, it, w) && c.brings(b.namespace) == nil {
 		c.report(it, finding{rule: "webhook-without-ca", severity: severity, subject: name,
 			message: fmt.Sprintf("webhook %s has no caBundle, and nothing injects one", name)})
 	}
 	if closed {
-		c.selfBlocking(it, w, b)
+		selfBlocking(c, it, w, b)
 	}
 }
 
 // uncertified reports whether the API server has no CA certificate for the webhook's backend.
-func (c *checker) uncertified(it *item, w map[string]any) bool {
+func uncertified(c *checker, it *item, w map[string]any) bool {
 	if bundle := nested.String(w, "clientConfig", "caBundle"); bundle != "" && bundle != "Cg==" {
 		return false
 	}
-	return !kinds.InjectsCA(it.annotations) && !c.patched(it)
+	return !kinds.InjectsCA(it.Annotations) && !patched(c, it)
 }
 
 // patched reports whether a program may write certificates to webhook configurations. This is
 // assumed if a ClusterRole allows it or if the name of the configuration is an argument of a
 // container.
-func (c *checker) patched(it *item) bool {
-	for _, role := range c.byKind[clusterRoleKind] {
-		for _, r := range nested.Maps(role.raw, "rules") {
-			if contains(nested.Strings(r, "verbs"), "update", "patch", "*") && contains(nested.Strings(r, "apiGroups"), it.id.Group, "*") {
+func patched(c *checker, it *item) bool {
+	for _, role := range c.OfKind(index.ClusterRole) {
+		for _, r := range nested.Maps(role.Raw, "rules") {
+			if contains(nested.Strings(r, "verbs"), "update", "patch", "*") && contains(nested.Strings(r, "apiGroups"), it.ID.Group, "*") {
 				return true
 			}
 		}
 	}
-	for _, binding := range c.byKind[clusterBindingKind] {
-		if nested.String(binding.raw, "roleRef", "name") == "cluster-admin" {
+	for _, binding := range c.OfKind(index.ClusterRoleBinding) {
+		if nested.String(binding.Raw, "roleRef", "name") == "cluster-admin" {
 			return true
 		}
 	}
-	return c.inArguments(it.id.Name)
+	return inArguments(c, it.ID.Name)
 }
 
 // inArguments reports whether a name is part of an argument of a container.
-func (c *checker) inArguments(name string) bool {
+func inArguments(c *checker, name string) bool {
 	for _, w := range c.workloads {
-		for _, x := range w.containers() {
+		for _, x := range containers(w) {
 			for _, a := range kinds.CommandLine(x.raw) {
 				if strings.Contains(a, name) {
 					return true
@@ -89,52 +84,31 @@ func (c *checker) inArguments(name string) bool {
 }
 
 // selfBlocking reports webhooks that intercept the pods that they need.
-func (c *checker) selfBlocking(it *item, w map[string]any, b backend) {
+func selfBlocking(c *checker, it *item, w map[string]any, b backend) {
 	if len(nested.Maps(w, "matchConditions")) > 0 {
 		return // the match conditions are not evaluated
 	}
 	name := nested.String(w, "name")
 	for _, p := range b.workloads {
 		switch {
-		case c.intercepts(w, "", "pods", p.id.Namespace, p.podLabel):
+		case intercepts(c, w, "", "pods", p.ID.Namespace, p.PodLabels):
 			c.report(it, finding{rule: "webhook-blocks-itself", subject: name,
-				message: fmt.Sprintf("webhook %s blocks the pods of its own backend %s", name, p.id)})
+				message: fmt.Sprintf("webhook %s blocks the pods of its own backend %s", name, p.ID)})
 			return
-		case c.intercepts(w, p.id.Group, strings.ToLower(p.id.Kind)+"s", p.id.Namespace, p.labels):
+		case intercepts(c, w, p.ID.Group, strings.ToLower(p.ID.Kind)+"s", p.ID.Namespace, p.Labels):
 			c.report(it, finding{rule: "webhook-blocks-itself", severity: Warning, subject: name,
-				message: fmt.Sprintf("webhook %s blocks its own backend %s", name, p.id)})
+				message: fmt.Sprintf("webhook %s blocks its own backend %s", name, p.ID)})
 			return
 		}
 	}
-	if c.intercepts(w, "", "pods", "kube-system", map[string]string{"k8s-app": "kube-dns"}) {
+	if intercepts(c, w, "", "pods", "kube-system", map[string]string{"k8s-app": "kube-dns"}) {
 		c.report(it, finding{rule: "webhook-blocks-kube-system", subject: name,
 			message: fmt.Sprintf("webhook %s blocks the pods of kube-system", name)})
 	}
 }
 
 // intercepts reports whether the API server calls a webhook when an object is created.
-func (c *checker) intercepts(w map[string]any, group, resource, namespace string, own map[string]string) bool {
-	asked := slices.ContainsFunc(nested.Maps(w, "rules"), func(r map[string]any) bool {
-		return contains(nested.Strings(r, "operations"), "CREATE", "*") && contains(nested.Strings(r, "apiGroups"), "*", group) &&
-			contains(nested.Strings(r, "resources"), "*", "*/*", resource) && nested.String(r, "scope") != "Cluster"
-	})
-	if !asked {
-		return false
-	}
-	of := labels.Set{}
-	if ns := c.find(namespaceKind, "", namespace); ns != nil {
-		of = labels.Merge(of, ns.labels)
-	}
-	of["kubernetes.io/metadata.name"] = namespace
-	return selects(w, "namespaceSelector", of) && selects(w, "objectSelector", own)
-}
-
-// selects reports whether a selector matches the labels. A missing selector matches everything.
-func selects(w map[string]any, key string, of labels.Set) bool {
-	raw := nested.Map(w, key)
-	if len(raw) == 0 {
-		return true
-	}
-	selector, ok := manifests.ParseSelector(raw)
-	return ok && selector.Matches(of)
+func intercepts(c *checker, w map[string]any, group, resource, namespace string, own map[string]string) bool {
+	in, valid := index.NewInterceptor(nested.Maps(w, "rules"), w)
+	return valid && in.Covers(group, resource, true) && c.Selects(in, namespace, own)
 }

@@ -3,43 +3,29 @@ package lint
 import (
 	"strings"
 
-	"k8s.io/apimachinery/pkg/labels"
-
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/kinds"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
-// workload is an object that creates pods.
-type workload struct {
-	*item
-	template map[string]any
-	pod      map[string]any    // the spec of its pods
-	podLabel map[string]string // the labels of its pods
+// add adds an item with its workloads.
+func (s *state) add(it *item) {
+	before := len(s.Workloads)
+	s.Add(it)
+	added := s.Workloads[before:]
+	if len(added) == 0 && it.ID.Group == "apps" && plainPods(it) {
+		added = []*workload{{Item: it}} // it has a selector that matches no pods
+	}
+	s.workloads = append(s.workloads, added...)
+	if plainPods(it) {
+		s.inNamespace[it.ID.Namespace] = append(s.inNamespace[it.ID.Namespace], added...)
+	}
 }
 
-// findWorkloads adds a workload for each pod template. If a controller completes the template,
-// the number, labels and limits of the pods are unknown, so inNamespace does not contain them.
-func (s *state) findWorkloads() {
-	for _, it := range s.items {
-		_, plain := workloads.Path(it.id.GroupKind())
-		templates := workloads.Templates(it.Unstructured)
-		if plain && len(templates) == 0 && it.id.Group == "apps" {
-			templates = []map[string]any{nil} // it has a selector that matches no pods
-		}
-		for _, template := range templates {
-			w := &workload{
-				item:     it,
-				template: template,
-				pod:      nested.Map(template, "spec"),
-				podLabel: nested.StringMap(template, "metadata", "labels"),
-			}
-			s.workloads = append(s.workloads, w)
-			if plain {
-				s.inNamespace[it.id.Namespace] = append(s.inNamespace[it.id.Namespace], w)
-			}
-		}
-	}
+// plainPods reports whether an object has pods that are as in its template. If a controller completes the template,
+// their number, labels and limits are unknown.
+func plainPods(it *item) bool {
+	_, plain := workloads.Path(it.ID.GroupKind())
+	return plain
 }
 
 // container is a container with its name for messages.
@@ -49,10 +35,10 @@ type container struct {
 	init bool
 }
 
-func (w *workload) containers() []container {
+func containers(w *workload) []container {
 	var out []container
 	for _, kind := range []string{"initContainers", "containers"} {
-		for _, c := range nested.Maps(w.pod, kind) {
+		for _, c := range nested.Maps(w.Pod, kind) {
 			name := strings.TrimSpace("container " + nested.String(c, "name")) // Knative does not require a name
 			out = append(out, container{raw: c, name: name, init: kind == "initContainers"})
 		}
@@ -62,45 +48,29 @@ func (w *workload) containers() []container {
 
 // replicas returns the minimum number of pods. It is 1 for a DaemonSet, because the number of
 // nodes is unknown.
-func (s *state) replicas(w *workload) int64 {
-	switch w.id.Kind {
+func replicas(w *workload) int64 {
+	switch w.ID.Kind {
 	case "CronJob":
 		return 0
 	case "Job":
-		return max(1, min(nested.Int(w.spec, 1, "parallelism"), nested.Int(w.spec, 1, "completions")))
+		return max(1, min(nested.Int(w.Spec, 1, "parallelism"), nested.Int(w.Spec, 1, "completions")))
 	}
-	return nested.Int(w.spec, 1, "replicas")
-}
-
-// behind returns the workloads behind a Service, without Jobs and CronJobs.
-func (s *state) behind(service *item) []*workload {
-	required := labels.Set(nested.StringMap(service.spec, "selector"))
-	if len(required) == 0 {
-		return nil
-	}
-	var out []*workload
-	selector := required.AsSelectorPreValidated()
-	for _, w := range s.inNamespace[service.id.Namespace] {
-		if w.id.Group != "batch" && selector.Matches(labels.Set(w.podLabel)) {
-			out = append(out, w)
-		}
-	}
-	return out
+	return nested.Int(w.Spec, 1, "replicas")
 }
 
 // selfMade reports whether a Service has endpoints without selecting pods.
 func (s *state) selfMade(service *item) bool {
-	if nested.String(service.spec, "type") == "ExternalName" {
+	if nested.String(service.Spec, "type") == "ExternalName" {
 		return true
 	}
-	if len(nested.StringMap(service.spec, "selector")) > 0 {
+	if len(nested.StringMap(service.Spec, "selector")) > 0 {
 		return false
 	}
-	if s.find(endpointsKind, service.id.Namespace, service.id.Name) != nil {
+	if s.Find(endpointsKind, service.ID.Namespace, service.ID.Name) != nil {
 		return true
 	}
-	for _, slice := range s.byKind[sliceKind] {
-		if slice.id.Namespace == service.id.Namespace && slice.labels["kubernetes.io/service-name"] == service.id.Name {
+	for _, slice := range s.OfKind(sliceKind) {
+		if slice.ID.Namespace == service.ID.Namespace && slice.Labels["kubernetes.io/service-name"] == service.ID.Name {
 			return true
 		}
 	}
@@ -110,14 +80,14 @@ func (s *state) selfMade(service *item) bool {
 // podMaker returns a custom resource in the namespace whose controller may create pods that are
 // not in the repository. It returns nil if there is none.
 func (s *state) podMaker(namespace string) *item {
-	for _, it := range s.items {
-		if it.id.Namespace != namespace {
+	for _, it := range s.Items {
+		if it.ID.Namespace != namespace {
 			continue
 		}
-		if _, custom := s.definitions[it.id.GroupKind()]; !custom && builtinGroup(it.id.Group) {
+		if _, custom := s.Definition(it.ID.GroupKind()); !custom && builtinGroup(it.ID.Group) {
 			continue
 		}
-		if !kinds.Of(it.id.GroupKind()).NoPods {
+		if !it.Facts().NoPods {
 			return it
 		}
 	}

@@ -10,10 +10,10 @@ import (
 
 // simulatedLast orders webhook configurations and aggregated APIs after all other objects,
 // because nothing on a simulated cluster responds to their requests.
-func (b *builder) simulatedLast() {
+func (g *draft) simulatedLast() {
 	var rest, last []int
-	for i := range b.items {
-		if b.late[i] {
+	for i := range g.items {
+		if g.late[i] {
 			last = append(last, i)
 		} else {
 			rest = append(rest, i)
@@ -22,55 +22,55 @@ func (b *builder) simulatedLast() {
 	if len(rest) == 0 || len(last) == 0 {
 		return
 	}
-	done := b.barrier(text.Count(len(rest), "other object"))
+	done := g.barrier(text.Count(len(rest), "other object"))
 	for _, i := range rest {
-		b.need(done, i, Ready, Inferred, "before webhooks and APIServices")
+		g.need(done, i, Ready, Inferred, "before webhooks and APIServices")
 	}
 	for _, i := range last {
-		b.need(i, done, Ready, Inferred, "no backend on a simulated cluster")
+		g.need(i, done, Ready, Inferred, "no backend on a simulated cluster")
 	}
 }
 
-// graph computes the levels and sets the final order of the nodes.
-func (b *builder) graph() *Graph {
-	links := slices.Concat(b.strong, b.soft)
-	level := levels(b.nodes(), len(b.items), links)
-	order := make([]int, b.nodes())
+// finish computes the levels and sets the final order of the nodes.
+func (g *draft) finish(s *set) *Graph {
+	links := slices.Concat(g.strong, g.soft)
+	level := levels(g.nodes(), len(g.items), links)
+	order := make([]int, g.nodes())
 	for n := range order {
 		order[n] = n
 	}
 	// Items are sorted by rank and ID, barriers by creation.
 	slices.SortStableFunc(order, func(x, y int) int {
-		if x < len(b.items) && y < len(b.items) {
+		if x < len(g.items) && y < len(g.items) {
 			return cmp.Compare(level[x], level[y])
 		}
-		return cmp.Compare(max(x, len(b.items)-1), max(y, len(b.items)-1))
+		return cmp.Compare(max(x, len(g.items)-1), max(y, len(g.items)-1))
 	})
 	final := make([]int, len(order))
-	g := &Graph{
+	out := &Graph{
 		Nodes:     make([]Node, len(order)),
-		Warnings:  b.warnings,
-		Units:     b.units.sorted(),
-		LeftOut:   b.leftOut,
-		Deadlocks: b.deadlocks,
-		Refusals:  b.refusals,
+		Warnings:  g.warnings,
+		Units:     s.units.sorted(),
+		LeftOut:   s.leftOut,
+		Deadlocks: g.deadlocks,
+		Refusals:  g.refusals,
 	}
 	for at, n := range order {
 		final[n] = at
 		node := Node{Wave: level[n]}
-		if n < len(b.items) {
-			node.Object = b.items[n].Object
-			for len(g.Waves) < level[n] {
-				g.Waves = append(g.Waves, nil)
+		if n < len(g.items) {
+			node.Object = g.items[n].Object
+			for len(out.Waves) < level[n] {
+				out.Waves = append(out.Waves, nil)
 			}
-			g.Waves[level[n]-1] = append(g.Waves[level[n]-1], at)
+			out.Waves[level[n]-1] = append(out.Waves[level[n]-1], at)
 		} else {
-			node.Barrier = b.barriers[n-len(b.items)]
+			node.Barrier = g.barriers[n-len(g.items)]
 		}
-		g.Nodes[at] = node
+		out.Nodes[at] = node
 	}
-	connect(g, links, final)
-	return g
+	connect(out, links, final)
+	return out
 }
 
 // levels returns the length of the longest path to each node, counted in objects. The nodes

@@ -34,30 +34,30 @@ func Build(objects []manifests.Object, o Options) (*Graph, error) {
 	if len(faults) > 0 {
 		return nil, Faults(faults)
 	}
-	s, faults := index(objects, known)
+	s, faults := newSet(objects, known)
 	faults = append(faults, s.check(o)...)
 	if len(faults) > 0 {
 		return nil, Faults(faults)
 	}
-	b := newBuilder(s, o)
-	b.hard()
-	b.declaredWaves()
-	b.declaredUnits()
-	if faults := b.dependsOn(); len(faults) > 0 {
+	g := newDraft(s, o.Simulated)
+	hard(s, g)
+	declared := declare(s, g)
+	if faults := dependsOn(s, g); len(faults) > 0 {
 		return nil, Faults(faults)
 	}
-	if cycles := b.cycles(); len(cycles) > 0 {
+	if cycles := g.cycles(); len(cycles) > 0 {
 		return nil, Faults(cycles)
 	}
-	b.infer()
-	b.installedKinds(o)
-	b.lateCRDs(o)
-	b.handedLast()
-	b.settle()
+	infer(s, g, declared)
+	declared.findDeadlocks()
+	installedKinds(s, g, declared, o)
+	declared.lateCRDs(o)
+	declared.handedLast()
+	(&settler{draft: g, declared: declared}).settle()
 	if o.Simulated {
-		b.simulatedLast()
+		g.simulatedLast()
 	} else if !o.Partial {
-		b.webhooksFirst()
+		webhooksFirst(s, g)
 	}
-	return b.graph(), nil
+	return g.finish(s), nil
 }

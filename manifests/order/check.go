@@ -30,7 +30,7 @@ const (
 // together.
 func (s *set) check(o Options) []error {
 	c := checker{set: s, options: o, items: map[cause][]int{}}
-	for i := range s.items {
+	for i := range s.Items {
 		c.object(i)
 	}
 	return append(c.faults(), s.outlines(o)...)
@@ -85,7 +85,7 @@ func agreeing(wrong string, of int) string {
 
 // sample returns the name of the first object and the number of the others.
 func (s *set) sample(items []int) string {
-	first := s.items[items[0]].where()
+	first := s.Items[items[0]].Where()
 	if len(items) == 1 {
 		return first
 	}
@@ -93,31 +93,31 @@ func (s *set) sample(items []int) string {
 }
 
 func (c *checker) object(i int) {
-	it := c.set.items[i]
-	if it.id.Kind == "" || it.GetName() == "" {
+	it := c.set.Items[i]
+	if it.ID.Kind == "" || it.GetName() == "" {
 		c.complain(i, cause{after: " has no kind or no metadata.name. Only hooks can have a generateName instead"})
 		return
 	}
 	for _, key := range []string{"annotations", "labels"} {
-		if _, _, err := unstructured.NestedStringMap(it.Unstructured.Object, "metadata", key); err != nil {
+		if _, _, err := unstructured.NestedStringMap(it.Raw, "metadata", key); err != nil {
 			c.complain(i, cause{after: " has a value in metadata." + key + " that is not a string. Quote it"})
 			return
 		}
 	}
-	sc, problem := c.set.scope(it.gvk, c.options)
-	if gk := it.gvk.GroupKind(); it.id.Namespace == "" && problem == undefined(gk, "") {
+	sc, problem := c.set.scope(it.GVK, c.options)
+	if gk := it.GVK.GroupKind(); it.ID.Namespace == "" && problem == undefined(gk, "") {
 		problem = undefined(gk, ":cluster")
 	}
 	switch {
 	case problem != cause{}:
 		c.complain(i, problem)
-	case sc == clusterScope && it.id.Namespace != "":
+	case sc == clusterScope && it.ID.Namespace != "":
 		c.complain(i, cause{after: " is cluster-scoped and cannot have a metadata.namespace. Remove the namespace"})
-	case sc == namespacedScope && it.id.Namespace == "":
+	case sc == namespacedScope && it.ID.Namespace == "":
 		c.complain(i, cause{after: " has no metadata.namespace. " +
 			"Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace"})
-	case it.id.Namespace != "" && !c.namespaceExists(it.id.Namespace):
-		c.complain(i, cause{before: "namespace " + it.id.Namespace + " not found in the repository. Add a Namespace. Needed by "})
+	case it.ID.Namespace != "" && !c.namespaceExists(it.ID.Namespace):
+		c.complain(i, cause{before: "namespace " + it.ID.Namespace + " not found in the repository. Add a Namespace. Needed by "})
 	}
 }
 
@@ -138,12 +138,12 @@ func (s *set) scope(gvk schema.GroupVersionKind, o Options) (scope, cause) {
 	if k := builtin.Lookup(gk); k != nil {
 		return scopeOf(k.Namespaced), unserved(gvk, k.Versions(o.Release), func() string { return k.Served(o.Release, gvk.Version) })
 	}
-	if d, ok := s.definitions[gk]; ok {
-		return scopeOf(d.namespaced), unserved(gvk, d.served, func() string {
-			return s.items[d.index].where() + " has " + cmp.Or(strings.Join(d.served, ", "), "none")
+	if d, ok := s.Definition(gk); ok {
+		return scopeOf(d.Namespaced), unserved(gvk, d.Served, func() string {
+			return d.By.Where() + " has " + cmp.Or(strings.Join(d.Served, ", "), "none")
 		})
 	}
-	if _, ok := s.aggregated[gvk.GroupVersion()]; ok || s.installer(gk) >= 0 {
+	if _, ok := s.Aggregated[gvk.GroupVersion()]; ok || s.installer(gk) >= 0 {
 		return unknownScope, cause{}
 	}
 	return unknownScope, undefined(gk, "")

@@ -114,15 +114,6 @@ func (t *tarjan) close(root int) {
 // maxStarts limits the nodes of a component from which the shortest cycle is searched.
 const maxStarts = 256
 
-// cycles returns a shortest cycle for each component of the firm edges.
-func (b *builder) cycles() []error {
-	var faults []error
-	for _, path := range shortestCycles(b.nodes(), b.strong) {
-		faults = append(faults, b.cycleError(path))
-	}
-	return faults
-}
-
 // shortestCycles returns a shortest cycle for each component, as links.
 func shortestCycles(nodes int, links []link) [][]int {
 	comp := components(nodes, links)
@@ -178,17 +169,43 @@ func shortestPath(start, end int, links []link, out [][]int, allowed func(node i
 	return nil
 }
 
-func (b *builder) cycleError(path []int) *CycleError {
-	c := &CycleError{}
-	for _, k := range path {
-		l := b.strong[k]
-		step := CycleStep{Kind: l.kind, Gate: l.gate, Reason: l.reason}
-		if l.to < len(b.items) {
-			step.ID, step.Origin = b.items[l.to].id, b.items[l.to].Origin
-		} else {
-			step.Barrier = b.name(l.to)
-		}
-		c.Steps = append(c.Steps, step)
+// predecessors returns the dependencies of each node.
+func predecessors(nodes int, links []link) [][]int {
+	out := make([][]int, nodes)
+	for _, l := range links {
+		out[l.to] = append(out[l.to], l.from)
 	}
-	return c
+	return out
+}
+
+// ancestors returns the direct and indirect dependencies of a node.
+func ancestors(node int, before [][]int) map[int]bool {
+	seen := map[int]bool{}
+	queue := []int{node}
+	for len(queue) > 0 {
+		n := queue[0]
+		queue = queue[1:]
+		if n >= len(before) {
+			continue
+		}
+		for _, p := range before[n] {
+			if !seen[p] {
+				seen[p] = true
+				queue = append(queue, p)
+			}
+		}
+	}
+	return seen
+}
+
+// among returns the nodes of a list that come before a node.
+func among(nodes []int, node int, before [][]int) []int {
+	seen := ancestors(node, before)
+	var out []int
+	for _, n := range nodes {
+		if n != node && seen[n] {
+			out = append(out, n)
+		}
+	}
+	return out
 }

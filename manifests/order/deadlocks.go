@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
@@ -31,15 +32,14 @@ func (g *Graph) Stuck(existing []manifests.ID) error {
 	return faults
 }
 
-func (b *builder) findDeadlocks(all []workload) {
-	out := adjacency(b.nodes(), b.strong)
-	for _, w := range all {
-		if !b.startsPods(w.index) {
+func (o *declaredOrder) findDeadlocks() {
+	out := adjacency(o.graph.nodes(), o.graph.strong)
+	for _, w := range o.Workloads {
+		if !startsPods(w.Item) {
 			continue
 		}
-		it := b.items[w.index]
 		inTime := func(by int) bool {
-			return by >= 0 && (b.declaredBetween(w.index, by) == "" || !b.awaits(by, w.index, out))
+			return by >= 0 && (o.whyBefore(w.At, by) == "" || !o.graph.awaits(by, w.At, out))
 		}
 		check := func(needs manifests.ID, providers ...int) {
 			by := slices.Max(providers)
@@ -47,21 +47,21 @@ func (b *builder) findDeadlocks(all []workload) {
 				return
 			}
 			d := Deadlock{
-				it.id,
+				w.ID,
 				needs,
-				fmt.Sprintf("%s can never become ready: it needs %s, but %s", it.where(), b.name(by), b.declaredBetween(w.index, by)),
+				fmt.Sprintf("%s can never become ready: it needs %s, but %s", w.Where(), o.graph.name(by), o.whyBefore(w.At, by)),
 			}
-			if !slices.Contains(b.deadlocks, d) {
-				b.deadlocks = append(b.deadlocks, d)
-			}
-		}
-		for _, r := range workloads.References(w.spec) {
-			if id := manifests.NewID(r.Kind, r.Namespace(it.id.Namespace), r.Name); required(r) {
-				check(id, b.at(id, true), b.at(b.products.Maker(id)))
+			if !slices.Contains(o.graph.deadlocks, d) {
+				o.graph.deadlocks = append(o.graph.deadlocks, d)
 			}
 		}
-		if pool := b.nodePoolOf(w); pool >= 0 {
-			check(b.items[pool].id, pool)
+		for _, r := range workloads.References(w.Pod) {
+			if id := manifests.NewID(r.Kind, r.Namespace(w.ID.Namespace), r.Name); required(r) {
+				check(id, o.at(id, true), o.at(o.products.Maker(id)))
+			}
+		}
+		if pool := o.nodePoolOf(w); pool >= 0 {
+			check(o.Items[pool].ID, pool)
 		}
 	}
 }
@@ -71,24 +71,34 @@ func required(r workloads.Reference) bool {
 }
 
 // startsPods reports whether the readiness of a workload certainly depends on a running pod.
-func (s *set) startsPods(i int) bool {
-	it := s.items[i]
+func startsPods(it *index.Item) bool {
 	if r := it.Rules; r != nil && (r.HealthIgnored || r.Optional || r.Health != nil) {
 		return false
 	}
-	spec, _ := it.Unstructured.Object["spec"].(map[string]any)
-	if it.id.Kind == "DaemonSet" { // it may select no node
+	spec := it.Spec
+	if it.ID.Kind == "DaemonSet" { // it may select no node
 		return nested.Field(spec, "template", "spec", "nodeSelector") == nil && nested.Field(spec, "template", "spec", "affinity") == nil
 	}
-	return slices.Contains([]string{"Deployment", "StatefulSet", "Job", "Pod"}, it.id.Kind) &&
+	return slices.Contains([]string{"Deployment", "StatefulSet", "Job", "Pod"}, it.ID.Kind) &&
 		spec["replicas"] != int64(0) &&
 		spec["suspend"] != true
 }
 
-// awaits reports whether declared and hard edges make a node wait until an object is ready.
-func (b *builder) awaits(node, object int, out [][]int) bool {
-	return slices.ContainsFunc(out[object], func(k int) bool {
-		l := b.strong[k]
-		return l.gate == Ready && (l.to == node || b.lastOnPath(l.to, node, out) != nil)
-	})
+// lateCRDs finds units that are left to Flux and must be ready before the maker of their input can exist.
+func (o *declaredOrder) lateCRDs(options Options) {
+	for _, u := range o.units.list {
+		maker := o.at(o.products.Maker(u.Input))
+		definition, applied := o.Position(u.Definition)
+		if !u.Delegated() || !applied || maker < 0 || options.knows(o.Items[maker].GVK) {
+			continue
+		}
+		by := o.installer(o.Items[maker].ID.GroupKind())
+		follows := func(other manifests.Unit) bool {
+			return other.Definition == o.Items[by].ID && o.units.after(other.Name, u.Name)
+		}
+		if by >= 0 && (by == definition || o.units.after(o.unit[by], u.Name) || slices.ContainsFunc(o.units.list, follows)) {
+			o.graph.deadlocks = append(o.graph.deadlocks, Deadlock{u.Definition, u.Input,
+				fmt.Sprintf("%s can never become ready: it needs %s, whose CRD exists only after it", o.graph.name(definition), o.graph.name(maker))})
+		}
+	}
 }

@@ -15,42 +15,42 @@ const maxReferences = 1000
 // dependsOn adds the dependencies from annotations. Each must be valid and refer to an object
 // of the set. If the dependency never becomes ready on a simulated cluster, it is dropped with
 // a warning.
-func (b *builder) dependsOn() []error {
+func dependsOn(s *set, g *draft) []error {
 	var faults []error
-	for i, it := range b.items {
-		value, ok := it.GetAnnotations()[dependsOnAnnotation]
+	for i, it := range s.Items {
+		value, ok := it.Annotations[dependsOnAnnotation]
 		if !ok {
 			continue
 		}
 		references := strings.Split(value, ",")
 		if len(references) > maxReferences {
-			faults = append(faults, fmt.Errorf("%s: %s lists more than %d objects", it.where(), dependsOnAnnotation, maxReferences))
+			faults = append(faults, fmt.Errorf("%s: %s lists more than %d objects", it.Where(), dependsOnAnnotation, maxReferences))
 			continue
 		}
 		for _, r := range references {
-			if err := b.dependOn(i, strings.TrimSpace(r)); err != nil {
-				faults = append(faults, fmt.Errorf("%s: %s: %w", it.where(), dependsOnAnnotation, err))
+			if err := dependOn(s, g, i, strings.TrimSpace(r)); err != nil {
+				faults = append(faults, fmt.Errorf("%s: %s: %w", it.Where(), dependsOnAnnotation, err))
 			}
 		}
 	}
 	return faults
 }
 
-func (b *builder) dependOn(i int, reference string) error {
+func dependOn(s *set, g *draft, i int, reference string) error {
 	id, err := ParseReference(reference)
 	if err != nil {
 		return err
 	}
-	dep, ok := b.byID[id]
+	dep, ok := s.Position(id)
 	switch {
 	case !ok:
 		return fmt.Errorf("%s not found in the repository", id)
 	case dep == i:
 		return errors.New("an object cannot depend on itself")
-	case b.late[dep]:
-		b.warn("%s does not wait for %s, which is applied last on a simulated cluster", b.name(i), b.because(dep, "depends-on annotation"))
+	case g.late[dep]:
+		g.warn("%s does not wait for %s, which is applied last on a simulated cluster", g.name(i), g.because(dep, "depends-on annotation"))
 	default:
-		b.need(i, dep, Ready, Declared, "depends-on annotation")
+		g.need(i, dep, Ready, Declared, "depends-on annotation")
 	}
 	return nil
 }

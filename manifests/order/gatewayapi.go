@@ -8,6 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // safeUpgradesPolicy is the admission policy that comes with the CRDs of Gateway API 1.5 and later.
@@ -22,20 +23,20 @@ var (
 type Refusal struct{ Definition, Policy, Binding manifests.ID }
 
 // safeUpgrades makes the binding of safeUpgradesPolicy wait for the CRDs that the policy refuses.
-func (b *builder) safeUpgrades() {
-	policy := b.find(admissionPolicyKind, "", safeUpgradesPolicy)
+func safeUpgrades(s *set, g *draft) {
+	policy := s.find(admissionPolicyKind, "", safeUpgradesPolicy)
 	if policy < 0 {
 		return
 	}
-	for _, binding := range b.byKind[admissionBindingKind] {
-		spec := nested.Map(b.items[binding].Unstructured.Object, "spec")
-		if nested.String(spec, "policyName") != safeUpgradesPolicy || !slices.Contains(nested.Strings(spec, "validationActions"), "Deny") {
+	for _, binding := range s.OfKind(admissionBindingKind) {
+		denies := slices.Contains(nested.Strings(binding.Spec, "validationActions"), "Deny")
+		if binding.Spec["policyName"] != safeUpgradesPolicy || !denies {
 			continue
 		}
-		for _, crd := range b.byKind[definitionKind] {
-			if refuses(b.items[policy].Unstructured.Object, b.items[crd].Unstructured.Object) {
-				b.need(binding, crd, Applied, Hard, "CRD that the policy refuses")
-				b.refusals = append(b.refusals, Refusal{Definition: b.items[crd].id, Policy: b.items[policy].id, Binding: b.items[binding].id})
+		for _, crd := range s.OfKind(index.CRD) {
+			if refuses(s.Items[policy].Raw, crd.Raw) {
+				g.need(binding.At, crd.At, Applied, Hard, "CRD that the policy refuses")
+				g.refusals = append(g.refusals, Refusal{Definition: crd.ID, Policy: s.Items[policy].ID, Binding: binding.ID})
 			}
 		}
 	}

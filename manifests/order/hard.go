@@ -4,36 +4,36 @@ import "k8s.io/apimachinery/pkg/runtime/schema"
 
 // hard adds the edges that the API requires: a kind must be served before its objects are
 // written, and a namespace must exist before its objects.
-func (b *builder) hard() {
-	for i, it := range b.items {
-		if it.id.Namespace != "" {
-			if ns := b.namespace(it.id.Namespace); ns >= 0 {
-				b.need(i, ns, Applied, Hard, "namespace")
+func hard(s *set, g *draft) {
+	for i, it := range s.Items {
+		if it.ID.Namespace != "" {
+			if ns := s.namespace(it.ID.Namespace); ns >= 0 {
+				g.need(i, ns, Applied, Hard, "namespace")
 			}
 		}
-		b.definedBy(i, it.id.GroupKind())
+		definedBy(s, g, i, it.ID.GroupKind())
 	}
-	b.safeUpgrades()
+	safeUpgrades(s, g)
 }
 
-func (b *builder) definedBy(i int, gk schema.GroupKind) {
-	if d, ok := b.definitions[gk]; ok && d.made {
-		b.need(i, d.index, Ready, Hard, "CRD created by an operator")
-		if b.simulated {
-			b.warn("%s cannot be applied on a simulated cluster, because the operator that creates its CRD from %s does not run there",
-				b.name(i), b.name(d.index))
+func definedBy(s *set, g *draft, i int, gk schema.GroupKind) {
+	if d, ok := s.Definition(gk); ok && d.Generated {
+		g.need(i, d.By.At, Ready, Hard, "CRD created by an operator")
+		if g.simulated {
+			g.warn("%s cannot be applied on a simulated cluster, because the operator that creates its CRD from %s does not run there",
+				g.name(i), g.name(d.By.At))
 		}
 		return
 	}
-	if d, ok := b.definitions[gk]; ok && d.index != i {
-		b.need(i, d.index, Served, Hard, "CRD")
+	if d, ok := s.Definition(gk); ok && d.By.At != i {
+		g.need(i, d.By.At, Served, Hard, "CRD")
 		return
 	}
-	if api, ok := b.servedBy(i); ok && b.resource(gk) == "" {
-		b.need(i, api, Ready, Hard, "aggregated API")
-		if b.simulated {
-			b.warn("%s cannot be applied on a simulated cluster, because the backend of %s does not run there",
-				b.name(i), b.name(api))
+	if api := s.Aggregated[s.Items[i].GVK.GroupVersion()]; api != nil && s.Resource(gk) == "" {
+		g.need(i, api.At, Ready, Hard, "aggregated API")
+		if g.simulated {
+			g.warn("%s cannot be applied on a simulated cluster, because the backend of %s does not run there",
+				g.name(i), api.Where())
 		}
 	}
 }

@@ -6,81 +6,78 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
-// infer adds the soft edges that follow from the fields of the objects.
-func (b *builder) infer() {
-	workloads := b.findWorkloads()
-	for _, w := range workloads {
-		b.podReferences(w)
+// infer adds the soft edges that follow from the fields of the objects. The rules are independent. Their order is that
+// of the reasons in the output.
+func infer(s *set, g *draft, declared *declaredOrder) {
+	for _, w := range s.Workloads {
+		podReferences(s, g, w)
 	}
-	b.nodePools(workloads)
-	b.startChecks(workloads)
-	b.findDeadlocks(workloads)
-	b.described()
-	b.accounts()
-	b.permissions(workloads)
-	b.constraints(workloads)
-	b.operators()
-	b.storage()
-	b.restores(workloads)
-	b.ingresses()
-	x := newLabelIndex(b.set, workloads)
-	b.governance(x)
-	b.admissionPolicies(workloads)
-	if !b.simulated {
-		b.backends(x)
-		b.conversions(x)
-		b.interceptions(workloads)
+	for _, w := range s.Workloads {
+		g.prefer(w.At, s.nodePoolOf(w), Applied, reference, "nodes")
+	}
+	startChecks(s, g)
+	described(s, g)
+	accounts(s, g)
+	permissions(s, g)
+	constraints(s, g)
+	operators(s, g, declared)
+	storage(s, g)
+	restores(s, g)
+	ingresses(s, g)
+	namespaceLimits(s, g)
+	admissionPolicies(s, g)
+	if !g.simulated {
+		backends(s, g)
+		conversions(s, g)
+		interceptions(s, g)
 	}
 }
 
 // described makes objects wait for those that the file of a product names.
-func (b *builder) described() {
-	for i, it := range b.items {
-		for _, after := range kinds.Of(it.id.GroupKind()).After {
-			for _, id := range after.IDs(it.Unstructured.Object, it.id.Namespace) {
-				b.prefer(i, b.at(id, true), Ready, reference, after.How)
+func described(s *set, g *draft) {
+	for i, it := range s.Items {
+		for _, after := range it.Facts().After {
+			for _, id := range after.IDs(it.Raw, it.ID.Namespace) {
+				g.prefer(i, s.at(id, true), Ready, reference, after.How)
 			}
 		}
 	}
 }
 
 // accounts makes ServiceAccounts wait for their image pull Secrets.
-func (b *builder) accounts() {
-	for _, i := range b.byKind[serviceAccountKind] {
-		it := b.items[i]
-		for _, s := range nested.Maps(it.Unstructured.Object, "imagePullSecrets") {
-			b.prefer(i, b.find(secretKind, it.id.Namespace, nested.String(s, "name")), Applied, reference, "image pull Secret")
+func accounts(s *set, g *draft) {
+	for _, it := range s.OfKind(index.ServiceAccount) {
+		for _, secret := range nested.Maps(it.Raw, "imagePullSecrets") {
+			g.prefer(it.At, s.find(index.Secret, it.ID.Namespace, nested.String(secret, "name")), Applied, reference, "image pull Secret")
 		}
 	}
 }
 
-func (b *builder) storage() {
-	for _, i := range b.byKind[claimKind] {
-		spec := nested.Map(b.items[i].Unstructured.Object, "spec")
-		if class, _ := builtin.ClaimClass(b.items[i].Unstructured.Object); class != "" {
-			b.prefer(i, b.find(storageClassKind, "", class), Applied, reference, "StorageClass")
+func storage(s *set, g *draft) {
+	for _, it := range s.OfKind(index.Claim) {
+		if class, _ := builtin.ClaimClass(it.Raw); class != "" {
+			g.prefer(it.At, s.find(index.StorageClass, "", class), Applied, reference, "StorageClass")
 		}
 		for _, from := range []string{"dataSource", "dataSourceRef"} {
-			kind := schema.GroupKind{Group: nested.String(spec, from, "apiGroup"), Kind: nested.String(spec, from, "kind")}
-			sourceNamespace := cmp.Or(nested.String(spec, from, "namespace"), b.items[i].id.Namespace)
-			b.prefer(i, b.find(kind, sourceNamespace, nested.String(spec, from, "name")), Applied, reference, "data source")
+			kind := schema.GroupKind{Group: nested.String(it.Spec, from, "apiGroup"), Kind: nested.String(it.Spec, from, "kind")}
+			sourceNamespace := cmp.Or(nested.String(it.Spec, from, "namespace"), it.ID.Namespace)
+			g.prefer(it.At, s.find(kind, sourceNamespace, nested.String(it.Spec, from, "name")), Applied, reference, "data source")
 		}
-		if volume := nested.String(spec, "volumeName"); volume != "" {
-			b.prefer(i, b.find(volumeKind, "", volume), Applied, reference, "volume")
+		if volume := nested.String(it.Spec, "volumeName"); volume != "" {
+			g.prefer(it.At, s.find(index.Volume, "", volume), Applied, reference, "volume")
 		}
 	}
 }
 
-func (b *builder) ingresses() {
-	for _, i := range b.byKind[ingressKind] {
-		it := b.items[i]
-		class := cmp.Or(nested.String(it.Unstructured.Object, "spec", "ingressClassName"), it.GetAnnotations()["kubernetes.io/ingress.class"])
+func ingresses(s *set, g *draft) {
+	for _, it := range s.OfKind(index.Ingress) {
+		class := cmp.Or(nested.String(it.Spec, "ingressClassName"), it.Annotations["kubernetes.io/ingress.class"])
 		if class != "" {
-			b.prefer(i, b.find(ingressClassKind, "", class), Applied, reference, "IngressClass")
+			g.prefer(it.At, s.find(index.IngressClass, "", class), Applied, reference, "IngressClass")
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	podspec "github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -19,7 +20,7 @@ func (o Options) onOpenShift() bool { return o.knows(openshift.ClusterVersion.Wi
 
 // namespace returns the Namespace or Project with a name, or -1.
 func (s *set) namespace(name string) int {
-	if i := s.find(namespaceKind, "", name); i >= 0 {
+	if i := s.find(index.Namespace, "", name); i >= 0 {
 		return i
 	}
 	return s.find(openshift.Project, "", name)
@@ -30,57 +31,51 @@ func (s *set) namespaceMaker(name string) int { return s.at(s.products.Namespace
 
 // approvers returns the Jobs that approve the InstallPlan of an item. Most look for Subscriptions only once.
 func (s *set) approvers(i int) (jobs []int) {
-	if s.items[i].id.GroupKind() != openshift.Subscription {
+	if s.Items[i].ID.GroupKind() != openshift.Subscription {
 		return nil
 	}
-	for _, job := range s.byKind[schema.GroupKind{Group: "batch", Kind: "Job"}] {
-		if openshift.Approves(s.items[job].Unstructured, s.items[i].Unstructured) {
-			jobs = append(jobs, job)
+	for _, job := range s.OfKind(index.Job) {
+		if openshift.Approves(job.Unstructured, s.Items[i].Unstructured) {
+			jobs = append(jobs, job.At)
 		}
 	}
 	return jobs
 }
 
-// approvedLater reports whether an item cannot become ready before a later wave of its unit.
-func (b *builder) approvedLater(i int) bool {
-	return slices.ContainsFunc(b.approvers(i), func(job int) bool { return b.unit[job] == b.unit[i] && b.later(job, i) })
-}
-
 // sharedGroup makes an item wait for all operators that are known to have kinds in its API group.
-func (b *builder) sharedGroup(i, first int) {
-	for _, by := range b.byKind[openshift.Subscription] {
-		if by != first && b.declaredBetween(i, by) == "" && kinds.PackageOf(b.items[by].Unstructured).Has(b.items[i].id.Group) {
-			b.prefer(i, by, Ready, reference, "may install the CRD")
+func sharedGroup(s *set, g *draft, declared *declaredOrder, i, first int) {
+	for _, by := range s.OfKind(openshift.Subscription) {
+		if by.At != first && declared.whyBefore(i, by.At) == "" && kinds.PackageOf(by.Unstructured).Has(s.Items[i].ID.Group) {
+			g.prefer(i, by.At, Ready, reference, "may install the CRD")
 		}
 	}
 }
 
 // operators orders the objects of OLM, and the objects in namespaces that operators create.
-func (b *builder) operators() {
-	for _, i := range b.byKind[openshift.Subscription] {
-		for _, job := range b.approvers(i) {
-			if b.declaredBetween(job, i) == "" { // a Job in an earlier wave is not meant for it
-				b.prefer(job, i, Applied, reference, "approves its InstallPlan")
+func operators(s *set, g *draft, declared *declaredOrder) {
+	for _, it := range s.OfKind(openshift.Subscription) {
+		for _, job := range s.approvers(it.At) {
+			if declared.whyBefore(job, it.At) == "" { // a Job in an earlier wave is not meant for it
+				g.prefer(job, it.At, Applied, reference, "approves its InstallPlan")
 			}
 		}
-		b.prefer(i, b.at(openshift.CatalogOf(b.items[i].Unstructured), true), Ready, reference, "catalog")
-		for _, group := range b.byKind[openshift.OperatorGroup] {
-			if b.items[group].id.Namespace == b.items[i].id.Namespace {
-				b.prefer(i, group, Applied, reference, "OperatorGroup")
+		g.prefer(it.At, s.at(openshift.CatalogOf(it.Unstructured), true), Ready, reference, "catalog")
+		for _, group := range s.OfKind(openshift.OperatorGroup) {
+			if group.ID.Namespace == it.ID.Namespace {
+				g.prefer(it.At, group.At, Applied, reference, "OperatorGroup")
 			}
 		}
 	}
-	for _, i := range b.byKind[openshift.ClusterExtension] {
-		spec := nested.Map(b.items[i].Unstructured.Object, "spec")
-		account := b.find(serviceAccountKind, nested.String(spec, "namespace"), nested.String(spec, "serviceAccount", "name"))
-		b.prefer(i, account, Applied, reference, "ServiceAccount")
-		for _, catalog := range b.byKind[openshift.ClusterCatalog] {
-			b.prefer(i, catalog, Applied, reference, "catalog")
+	for _, it := range s.OfKind(openshift.ClusterExtension) {
+		account := s.find(index.ServiceAccount, nested.String(it.Spec, "namespace"), nested.String(it.Spec, "serviceAccount", "name"))
+		g.prefer(it.At, account, Applied, reference, "ServiceAccount")
+		for _, catalog := range s.OfKind(openshift.ClusterCatalog) {
+			g.prefer(it.At, catalog.At, Applied, reference, "catalog")
 		}
 	}
-	for i, it := range b.items {
-		if by := b.namespaceMaker(it.id.Namespace); by >= 0 && b.namespace(it.id.Namespace) < 0 {
-			b.prefer(i, by, Ready, reference, "creates the namespace")
+	for i, it := range s.Items {
+		if by := s.namespaceMaker(it.ID.Namespace); by >= 0 && s.namespace(it.ID.Namespace) < 0 {
+			g.prefer(i, by, Ready, reference, "creates the namespace")
 		}
 	}
 }
@@ -88,26 +83,26 @@ func (b *builder) operators() {
 // constraints makes pods wait for the SecurityContextConstraints that name their ServiceAccount, and
 // roles and bindings for those that they grant. OpenShift chooses the constraints only once, when a
 // pod is created.
-func (b *builder) constraints(workloads []workload) {
+func constraints(s *set, g *draft) {
 	const reason = "SecurityContextConstraints"
-	if len(b.byKind[constraintsKind]) == 0 {
+	if len(s.OfKind(constraintsKind)) == 0 {
 		return
 	}
 	byUser := map[string][]int{}
-	for _, i := range b.byKind[constraintsKind] {
-		for _, user := range nested.Strings(b.items[i].Unstructured.Object, "users") {
-			byUser[user] = append(byUser[user], i)
+	for _, it := range s.OfKind(constraintsKind) {
+		for _, user := range nested.Strings(it.Raw, "users") {
+			byUser[user] = append(byUser[user], it.At)
 		}
 	}
-	for _, w := range workloads {
-		for _, i := range byUser["system:serviceaccount:"+b.items[w.index].id.Namespace+":"+podspec.ServiceAccount(w.spec)] {
-			b.prefer(w.index, i, Applied, reference, reason)
+	for _, w := range s.Workloads {
+		for _, i := range byUser["system:serviceaccount:"+w.ID.Namespace+":"+podspec.ServiceAccount(w.Pod)] {
+			g.prefer(w.At, i, Applied, reference, reason)
 		}
 	}
-	for i, it := range b.items {
-		if it.id.Group == "rbac.authorization.k8s.io" {
-			for _, name := range grantedConstraints(it.Unstructured.Object) {
-				b.prefer(i, b.find(constraintsKind, "", name), Applied, reference, reason)
+	for i, it := range s.Items {
+		if it.ID.Group == "rbac.authorization.k8s.io" {
+			for _, name := range grantedConstraints(it.Raw) {
+				g.prefer(i, s.find(constraintsKind, "", name), Applied, reference, reason)
 			}
 		}
 	}

@@ -1,6 +1,10 @@
 package order
 
-import "k8s.io/apimachinery/pkg/runtime/schema"
+import (
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests/index"
+)
 
 // ranked is the order of kinds within a wave. It only decides which object is sent first if
 // several can be sent. It combines the orders of Argo CD, Flux and Helm.
@@ -23,7 +27,7 @@ func ranks(kinds ...string) map[schema.GroupKind]int {
 		m[schema.ParseGroupKind(k)] = i
 	}
 	others := len(kinds) // custom and rarely used kinds
-	m[apiServiceKind], m[mutatingKind], m[validatingKind] = others+1, others+2, others+3
+	m[index.APIService], m[index.MutatingWebhooks], m[index.ValidatingWebhooks] = others+1, others+2, others+3
 	return m
 }
 

@@ -4,102 +4,86 @@ import (
 	"cmp"
 
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
-)
-
-const rbacGroup = "rbac.authorization.k8s.io"
-
-var (
-	roleKind               = schema.GroupKind{Group: rbacGroup, Kind: "Role"}
-	clusterRoleKind        = schema.GroupKind{Group: rbacGroup, Kind: "ClusterRole"}
-	roleBindingKind        = schema.GroupKind{Group: rbacGroup, Kind: "RoleBinding"}
-	clusterRoleBindingKind = schema.GroupKind{Group: rbacGroup, Kind: "ClusterRoleBinding"}
 )
 
 type account struct{ namespace, name string }
 
 // permissions makes workloads wait for their RBAC bindings. A controller that starts without
 // them often does not retry for minutes.
-func (b *builder) permissions(all []workload) {
-	b.aggregation()
+func permissions(s *set, g *draft) {
+	aggregation(s, g)
 	granted := map[account][]int{}
-	for _, gk := range []schema.GroupKind{roleBindingKind, clusterRoleBindingKind} {
-		for _, i := range b.byKind[gk] {
-			b.binding(i, granted)
-		}
+	for _, it := range s.OfKind(index.RoleBinding, index.ClusterRoleBinding) {
+		binding(s, g, it, granted)
 	}
 	users := map[account][]int{}
 	var accounts []account
-	for _, w := range all {
-		a := account{b.items[w.index].id.Namespace, workloads.ServiceAccount(w.spec)}
+	for _, w := range s.Workloads {
+		a := account{w.ID.Namespace, workloads.ServiceAccount(w.Pod)}
 		if len(granted[a]) == 0 {
 			continue
 		}
 		if len(users[a]) == 0 {
 			accounts = append(accounts, a)
 		}
-		users[a] = append(users[a], w.index)
+		users[a] = append(users[a], w.At)
 	}
 	for _, a := range accounts {
-		b.join(users[a], granted[a], Applied, reference,
+		g.join(users[a], granted[a], Applied, reference,
 			"permissions of ServiceAccount "+a.namespace+"/"+a.name, "permissions")
 	}
 }
 
 // binding makes a binding wait for its role and adds it to the accounts in its subjects.
-func (b *builder) binding(i int, granted map[account][]int) {
-	it := b.items[i]
-	switch role := nested.String(it.Unstructured.Object, "roleRef", "name"); nested.String(it.Unstructured.Object, "roleRef", "kind") {
+func binding(s *set, g *draft, it *index.Item, granted map[account][]int) {
+	switch role := nested.String(it.Raw, "roleRef", "name"); nested.String(it.Raw, "roleRef", "kind") {
 	case "Role":
-		b.prefer(i, b.find(roleKind, it.id.Namespace, role), Applied, reference, "role")
+		g.prefer(it.At, s.find(index.Role, it.ID.Namespace, role), Applied, reference, "role")
 	case "ClusterRole":
-		b.prefer(i, b.find(clusterRoleKind, "", role), Applied, reference, "role")
+		g.prefer(it.At, s.find(index.ClusterRole, "", role), Applied, reference, "role")
 	}
 	seen := map[account]bool{}
-	for _, s := range nested.Maps(it.Unstructured.Object, "subjects") {
-		a := account{cmp.Or(nested.String(s, "namespace"), it.id.Namespace), nested.String(s, "name")}
-		if nested.String(s, "kind") == "ServiceAccount" && !seen[a] {
+	for _, subject := range nested.Maps(it.Raw, "subjects") {
+		a := account{cmp.Or(nested.String(subject, "namespace"), it.ID.Namespace), nested.String(subject, "name")}
+		if nested.String(subject, "kind") == "ServiceAccount" && !seen[a] {
 			seen[a] = true
-			granted[a] = append(granted[a], i)
+			granted[a] = append(granted[a], it.At)
 		}
 	}
 }
 
 // aggregation makes an aggregated ClusterRole wait for the roles that it selects.
-func (b *builder) aggregation() {
-	roles := b.byKind[clusterRoleKind]
-	byLabel := b.labeled(roles)
-	for _, i := range roles {
-		for _, raw := range nested.Maps(b.items[i].Unstructured.Object, "aggregationRule", "clusterRoleSelectors") {
+func aggregation(s *set, g *draft) {
+	roles := s.OfKind(index.ClusterRole)
+	type label struct{ key, value string }
+	byLabel := map[label][]*index.Item{}
+	for _, role := range roles {
+		for k, v := range role.Labels {
+			byLabel[label{k, v}] = append(byLabel[label{k, v}], role)
+		}
+	}
+	for _, role := range roles {
+		for _, raw := range nested.Maps(role.Raw, "aggregationRule", "clusterRoleSelectors") {
 			selector, ok := manifests.ParseSelector(raw)
 			if !ok || selector.Empty() {
 				continue
 			}
 			candidates := roles
 			for k, v := range nested.StringMap(raw, "matchLabels") {
-				if with := byLabel[label{key: k, value: v}]; len(with) < len(candidates) {
+				if with := byLabel[label{k, v}]; len(with) < len(candidates) {
 					candidates = with
 				}
 			}
 			for _, c := range candidates {
-				if selector.Matches(labels.Set(b.items[c].labels)) {
-					b.prefer(i, c, Applied, reference, "aggregated role")
+				if selector.Matches(labels.Set(c.Labels)) {
+					g.prefer(role.At, c.At, Applied, reference, "aggregated role")
 				}
 			}
 		}
 	}
-}
-
-func (s *set) labeled(items []int) map[label][]int {
-	m := map[label][]int{}
-	for _, i := range items {
-		for k, v := range s.items[i].labels {
-			m[label{key: k, value: v}] = append(m[label{key: k, value: v}], i)
-		}
-	}
-	return m
 }

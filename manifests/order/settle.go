@@ -7,42 +7,50 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
+// settler removes the contradictions from a graph.
+type settler struct {
+	*draft
+	declared *declaredOrder
+	// untangled is limited by maxUntangled.
+	untangled int
+}
+
 // settle drops soft edges that contradict the order of sync waves or units, and then soft edges
 // that would close a cycle, weakest first. It reports them as warnings.
-func (b *builder) settle() {
-	kept := b.soft[:0]
+func (s *settler) settle() {
+	kept := s.soft[:0]
 	var against []link
-	for _, l := range b.soft {
-		if b.declaredBetween(l.to, l.from) != "" {
+	for _, l := range s.soft {
+		if s.declared.whyBefore(l.to, l.from) != "" {
 			// A unit that is declared before a webhook is not meant to be intercepted by it, so
 			// there is no warning.
-			if l.strength != interception || b.unit[l.from] == b.unit[l.to] {
+			if l.strength != interception || s.declared.unit[l.from] == s.declared.unit[l.to] {
 				against = append(against, l)
 			}
 			continue
 		}
 		kept = append(kept, l)
 	}
-	b.soft = kept
-	b.report(against, func(l link) string { return b.declaredBetween(l.to, l.from) })
-	b.dropCycles()
+	s.soft = kept
+	s.report(against, func(l link) string { return s.declared.whyBefore(l.to, l.from) })
+	s.dropCycles()
 }
 
 // dropCycles adds the soft edges in order of strength. It drops edges that form a cycle with
 // stronger ones. Usually there is no cycle, and one check is enough.
-func (b *builder) dropCycles() {
-	all := slices.Concat(b.strong, b.soft)
-	if !cyclic(components(b.nodes(), all)) {
+func (s *settler) dropCycles() {
+	all := slices.Concat(s.strong, s.soft)
+	if !cyclic(components(s.nodes(), all)) {
 		return
 	}
-	kept := append([]link{}, b.strong...)
+	kept := append([]link{}, s.strong...)
 	for st := handover; st <= interception; st++ {
-		trial := b.with(kept, st)
-		comp := components(b.nodes(), trial)
-		dropped, changed := b.untangle(st, kept, comp)
+		trial := s.with(kept, st)
+		comp := components(s.nodes(), trial)
+		dropped, changed := s.untangle(st, kept, comp)
 		if changed {
-			trial = b.with(kept, st)
-			comp = components(b.nodes(), trial)
+			trial = s.with(kept, st)
+			comp = components(s.nodes(), trial)
 		}
 		next := slices.Clip(kept)
 		for _, l := range trial[len(kept):] {
@@ -53,69 +61,39 @@ func (b *builder) dropCycles() {
 			next = append(next, l)
 		}
 		kept = next
-		b.reportCycles(st, dropped)
+		s.reportCycles(st, dropped)
 	}
-	b.soft = kept[len(b.strong):]
-}
-
-func (b *builder) with(kept []link, st strength) []link {
-	out := slices.Clip(kept)
-	for _, l := range b.soft {
-		if l.strength == st {
-			out = append(out, l)
-		}
-	}
-	return out
+	s.soft = kept[len(s.strong):]
 }
 
 // reportCycles does not report a webhook that would intercept objects that it needs itself.
 // These objects are always applied first, and this does not violate any declared order.
-func (b *builder) reportCycles(st strength, dropped []link) {
+func (s *settler) reportCycles(st strength, dropped []link) {
 	switch {
 	case st == interception || len(dropped) == 0:
 		return
 	case st == handover || st == nesting:
 		for _, l := range dropped {
-			if l.to < len(b.items) {
-				b.keptInPlace(l.to)
+			if l.to < len(s.items) {
+				s.warn("%s is not applied last in its unit, because other objects of the unit need it", s.name(l.to))
 			}
 		}
 		return
 	}
-	out := adjacency(b.nodes(), b.strong)
-	b.report(dropped, func(l link) string {
-		if why := b.declaredBetween(l.to, l.from); why != "" {
+	out := adjacency(s.nodes(), s.strong)
+	s.report(dropped, func(l link) string {
+		if why := s.declared.whyBefore(l.to, l.from); why != "" {
 			return why
 		}
-		if last := b.lastOnPath(l.to, l.from, out); last != nil {
-			return "that creates a cycle with " + b.because(last.to, last.reason)
+		if last := s.lastOnPath(l.to, l.from, out); last != nil {
+			return "that creates a cycle with " + s.because(last.to, last.reason)
 		}
 		return "that creates a cycle of inferred dependencies"
 	})
 }
 
-// lastOnPath returns the last link of a path from start to end, or nil if declared and hard
-// links alone do not connect them.
-func (b *builder) lastOnPath(start, end int, out [][]int) *link {
-	path := shortestPath(start, end, b.strong, out, func(n int) bool { return n != start })
-	if path == nil {
-		return nil
-	}
-	return &b.strong[path[0]]
-}
-
-// because returns the name of a node with a reason and its place in the repository.
-func (b *builder) because(node int, reason string) string {
-	if node < len(b.items) {
-		if at := b.items[node].Origin.String(); at != "" {
-			return fmt.Sprintf("%s (%s, %s)", b.items[node].id, reason, at)
-		}
-	}
-	return fmt.Sprintf("%s (%s)", b.name(node), reason)
-}
-
 // report groups dropped edges by dependency and reason, and adds one warning for each group.
-func (b *builder) report(dropped []link, but func(link) string) {
+func (s *settler) report(dropped []link, but func(link) string) {
 	type cause struct {
 		from   int
 		reason string
@@ -131,14 +109,80 @@ func (b *builder) report(dropped []link, but func(link) string) {
 	}
 	for n, c := range causes {
 		if n == maxPrinted {
-			b.warn("and %s", text.Count(len(causes)-n, "more such warning"))
+			s.warn("and %s", text.Count(len(causes)-n, "more such warning"))
 			return
 		}
 		first, others := groups[c][0], ""
 		if more := len(groups[c]) - 1; more > 0 {
 			others = " and " + text.Count(more, "more object")
 		}
-		b.warn("%s%s should wait for %s, but %s. This dependency is ignored",
-			b.name(first.to), others, b.because(first.from, first.reason), but(first))
+		s.warn("%s%s should wait for %s, but %s. This dependency is ignored",
+			s.name(first.to), others, s.because(first.from, first.reason), but(first))
 	}
+}
+
+// maxUntangled limits the barrier members that are checked one by one.
+const maxUntangled = 512
+
+// untangle handles barriers of one strength that are part of a cycle. It removes only the
+// members that close the cycle, and keeps their other edges. Otherwise, one contradiction would
+// drop all edges of a barrier. It returns the dropped edges.
+func (s *settler) untangle(st strength, kept []link, comp partition) (dropped []link, changed bool) {
+	var before [][]int // the dependencies of each node
+	for _, j := range s.joins {
+		own := comp.id[j.middle]
+		if j.strength != st || comp.size[own] == 1 {
+			continue
+		}
+		if before == nil {
+			before = predecessors(s.nodes(), kept)
+		}
+		out := map[string]*subset{}
+		var keys []string
+		for _, f := range j.from {
+			if comp.id[f] != own || s.untangled == maxUntangled {
+				continue
+			}
+			s.untangled++
+			first := among(j.to, f, before)
+			if len(first) == 0 {
+				continue
+			}
+			key := fmt.Sprint(first)
+			if out[key] == nil {
+				out[key] = &subset{first: first}
+				keys = append(keys, key)
+			}
+			out[key].from = append(out[key].from, f)
+		}
+		for _, key := range keys {
+			changed = true
+			dropped = append(dropped, s.split(j, out[key])...)
+		}
+	}
+	return dropped, changed
+}
+
+// subset contains members of a barrier (from) that wait for the same dependents of the barrier
+// (first).
+type subset struct{ from, first []int }
+
+// split removes a subset from a barrier and returns the dropped edges.
+func (s *settler) split(j joined, part *subset) []link {
+	gone := map[int]bool{}
+	for _, f := range part.from {
+		gone[f] = true
+	}
+	s.soft = slices.DeleteFunc(s.soft, func(l link) bool { return l.to == j.middle && gone[l.from] })
+	var dropped []link
+	for _, f := range part.from {
+		for _, t := range part.first {
+			dropped = append(dropped, link{from: f, to: t, gate: j.gate, kind: Inferred, reason: j.reason, strength: j.strength})
+		}
+	}
+	free := slices.DeleteFunc(slices.Clone(j.to), func(t int) bool { return slices.Contains(part.first, t) })
+	if len(free) > 0 {
+		s.join(free, part.from, j.gate, j.strength, j.description, j.reason)
+	}
+	return dropped
 }

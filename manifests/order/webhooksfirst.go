@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
@@ -12,28 +13,28 @@ import (
 // webhooksFirst applies a webhook configuration before its backend if that can block no other object. Some
 // operators write their CA into it when they start, and exit without it (CloudNativePG 1.30.2). It runs after
 // settle, and adds no cycle.
-func (b *builder) webhooksFirst() {
-	for _, c := range slices.Concat(b.byKind[mutatingKind], b.byKind[validatingKind]) {
-		if onlyCustom(b.items[c]) {
-			b.beforeBackends(c)
+func webhooksFirst(s *set, g *draft) {
+	for _, c := range s.OfKind(index.MutatingWebhooks, index.ValidatingWebhooks) {
+		if onlyCustom(c) {
+			g.beforeBackends(c.At)
 		}
 	}
 }
 
 // onlyCustom reports whether the webhooks of a configuration can match only custom resources. With a built-in kind,
 // they could reject what controllers create, such as pods.
-func onlyCustom(configuration item) bool {
-	return !slices.ContainsFunc(kinds.Path("webhooks.rules.apiGroups").Values(configuration.Object.Object), func(group string) bool {
+func onlyCustom(configuration *index.Item) bool {
+	return !slices.ContainsFunc(kinds.Path("webhooks.rules.apiGroups").Values(configuration.Raw), func(group string) bool {
 		return group == "*" || slices.ContainsFunc(builtin.Kinds(), func(gk schema.GroupKind) bool { return gk.Group == group })
 	})
 }
 
 // beforeBackends turns the edges from the backends of a configuration around. The objects that wait for the
 // configuration then also wait for the backends.
-func (b *builder) beforeBackends(c int) {
+func (g *draft) beforeBackends(c int) {
 	var backends, waiting []int
 	var rest []link
-	for _, l := range b.soft {
+	for _, l := range g.soft {
 		if l.to == c && l.strength == backend && l.gate == Ready {
 			backends = append(backends, l.from)
 			continue
@@ -47,16 +48,16 @@ func (b *builder) beforeBackends(c int) {
 		return
 	}
 	slices.Sort(waiting)
-	others := slices.DeleteFunc(b.intercepted[c], func(i int) bool { _, waits := slices.BinarySearch(waiting, i); return waits })
-	before := predecessors(b.nodes(), slices.Concat(b.strong, rest))
+	others := slices.DeleteFunc(g.intercepted[c], func(i int) bool { _, waits := slices.BinarySearch(waiting, i); return waits })
+	before := predecessors(g.nodes(), slices.Concat(g.strong, rest))
 	if len(among(backends, c, before)) > 0 || len(among(others, c, before)) < len(others) {
 		return
 	}
-	b.soft = rest
+	g.soft = rest
 	for _, w := range backends {
-		b.prefer(w, c, Applied, backend, "its webhook configuration")
+		g.prefer(w, c, Applied, backend, "its webhook configuration")
 		for _, i := range waiting {
-			b.prefer(i, w, Ready, interception, "backend of a webhook")
+			g.prefer(i, w, Ready, interception, "backend of a webhook")
 		}
 	}
 }

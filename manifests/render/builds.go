@@ -160,7 +160,7 @@ func Queued(ctx context.Context) (end func()) {
 // size returns how many objects a build has. kustomize builds a directory again for each reference to it.
 func (s *survey) size() int {
 	once := 0
-	for _, o := range s.lines { // with those of charts
+	for _, o := range s.resources.lines { // with those of charts
 		once += o.objects()
 	}
 	return max(once, s.sizeOf(s.dir, map[string]int{}))
@@ -171,7 +171,7 @@ func (s *survey) sizeOf(name string, known map[string]int) int {
 		return n
 	}
 	known[name] = 0 // kustomize reports a cycle
-	sum := s.lines[name].objects()
+	sum := s.resources.lines[name].objects()
 	for _, target := range slices.Concat(s.names[name], s.files[name]) {
 		sum += s.sizeOf(target, known)
 	}

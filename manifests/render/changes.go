@@ -1,11 +1,9 @@
 package render
 
 import (
-	"encoding/json"
 	"io/fs"
 	"path"
 
-	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/api/types"
 )
 
@@ -29,95 +27,25 @@ type Changes struct {
 
 // change edits the kustomization of the rendered directory. Existing fields keep their line
 // numbers.
-func (s *survey) change(k *kustomization, dir string) {
-	c := s.r.changes
-	e := &edit{s: s, k: k}
-	e.text("namespace", c.Namespace)
-	e.text("namePrefix", c.NamePrefix)
-	e.text("nameSuffix", c.NameSuffix)
+func (k *kustomization) change(dir string) {
+	c := k.r.changes
+	k.text("namespace", c.Namespace)
+	k.text("namePrefix", c.NamePrefix)
+	k.text("nameSuffix", c.NameSuffix)
 	for _, p := range c.Patches {
-		e.add("patches", p)
+		k.add("patches", p)
 	}
 	for _, component := range c.Components {
-		if !c.IgnoreMissingComponents || s.isDirectory(path.Join(dir, component)) {
-			e.add("components", component)
+		if !c.IgnoreMissingComponents || k.isDirectory(path.Join(dir, component)) {
+			k.add("components", component)
 		}
 	}
 }
 
-func (s *survey) isDirectory(name string) bool {
+func (k *kustomization) isDirectory(name string) bool {
 	if !fs.ValidPath(name) {
 		return true // paths outside the repository are reported when the entry is checked
 	}
-	info, err := fs.Stat(s.r.files, name)
+	info, err := fs.Stat(k.r.files, name)
 	return err == nil && info.IsDir()
-}
-
-// edit changes the nodes of one kustomization.
-type edit struct {
-	s *survey
-	k *kustomization
-}
-
-// value returns the node of a field. If the field is missing or null, it creates a node of the
-// given kind.
-func (e *edit) value(name string, kind yaml.Kind) *yaml.Node {
-	e.k.changed = true
-	root := e.k.root
-	for i := 0; i+1 < len(root.Content); i += 2 {
-		if root.Content[i].Value != name {
-			continue
-		}
-		n := resolved(root.Content[i+1])
-		if n.Tag == "!!null" && kind != yaml.ScalarNode {
-			*n = yaml.Node{Kind: kind, Line: n.Line}
-		}
-		if n.Kind != kind {
-			e.s.fault(e.k.at(n, name), "has the wrong type")
-			return &yaml.Node{Kind: kind}
-		}
-		return n
-	}
-	n := &yaml.Node{Kind: kind}
-	root.Content = append(root.Content, &yaml.Node{Kind: yaml.ScalarNode, Value: name}, n)
-	return n
-}
-
-func (e *edit) text(name, value string) {
-	if value != "" {
-		n := e.value(name, yaml.ScalarNode)
-		n.Value, n.Tag, n.Style = value, "!!str", yaml.DoubleQuotedStyle
-	}
-}
-
-func (e *edit) add(name string, v any) {
-	list := e.value(name, yaml.SequenceNode)
-	list.Style = 0
-	list.Content = append(list.Content, e.node(v))
-}
-
-// node converts a value to YAML through JSON, because kustomize uses the JSON field names.
-func (e *edit) node(v any) *yaml.Node {
-	var doc yaml.Node
-	text, err := json.Marshal(v)
-	if err == nil {
-		err = yaml.Unmarshal(text, &doc)
-	}
-	if err != nil || len(doc.Content) != 1 {
-		e.s.fault(place{file: e.k.file}, "cannot be changed as Flux or Argo CD requires: %v", err)
-		return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!null"}
-	}
-	unplaced(doc.Content[0])
-	return doc.Content[0]
-}
-
-// unplaced removes the position and the flow style that a node has from its own text.
-func unplaced(n *yaml.Node) {
-	n.Line, n.Column = 0, 0
-	if n.Kind != yaml.ScalarNode {
-		n.Style = 0
-	}
-	for _, child := range n.Content {
-		unplaced(child)
-	}
 }

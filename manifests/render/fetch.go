@@ -55,10 +55,7 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 	s.r.warnings.addf("%s:%d: %s was fetched from the network, so the commit does not pin its content", k.file, k.doc.at(n), redacted(n.Value))
 	n.Value, n.Tag, n.Style = name, "!!str", 0
 	k.changed = true
-	if !s.listed[file] {
-		s.listed[file] = true
-		s.resources = append(s.resources, file)
-	}
+	s.resources.add(file, false)
 }
 
 func download(ctx context.Context, address string) ([]byte, error) {

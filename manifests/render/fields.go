@@ -7,7 +7,6 @@ import (
 	"net/url"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -48,7 +47,7 @@ func (s *survey) field(ctx context.Context, k *kustomization, dir, name string, 
 			}
 		}
 	case "openapi":
-		s.customSchema = true
+		s.resources.customSchema = true
 		if p := field(value, "path"); p != nil {
 			s.file(k.at(p, "openapi.path"), dir, p.Value)
 		}
@@ -109,11 +108,8 @@ func (s *survey) base(ctx context.Context, k *kustomization, dir, name string, n
 		s.directory(ctx, target, at, forConfigs)
 		return
 	}
-	s.configs[target], s.files[dir] = s.configs[target] || forConfigs, append(s.files[dir], target)
-	if !s.listed[target] {
-		s.listed[target] = true
-		s.resources = append(s.resources, target)
-	}
+	s.files[dir] = append(s.files[dir], target)
+	s.resources.add(target, forConfigs)
 }
 
 // errNotAllowed is the ErrRemote of a base that --allow-remote-bases would read.
@@ -175,13 +171,13 @@ func (s *survey) stat(at place, dir, value string) (string, fs.FileInfo, bool) {
 }
 
 // remote adds an error for a remote entry and suggests what to use instead.
-func (s *survey) remote(at place, value string) {
+func (l *faultList) remote(at place, value string) {
 	switch {
 	case at.field != "resources" || !isHTTP(value) || isClone(value):
-		s.faultBy(ErrRemote, at, "refers to the remote %q, which kustomize would clone: "+
+		l.faultBy(ErrRemote, at, "refers to the remote %q, which kustomize would clone: "+
 			"copy the directory, or the output of \"kustomize build\", into the repository", redacted(value))
 	default:
-		s.faultBy(errNotAllowed, at, "refers to the remote %q: copy it into the repository, %s", redacted(value), manifests.RemoteBase)
+		l.faultBy(errNotAllowed, at, "refers to the remote %q: copy it into the repository, %s", redacted(value), manifests.RemoteBase)
 	}
 }
 
@@ -200,19 +196,6 @@ func isClone(value string) bool {
 	}
 	host := strings.ToLower(u.Hostname())
 	return (host == "github.com" || host == "gitlab.com") && !strings.Contains(u.Path, "/raw/") && !strings.Contains(u.Path, "/releases/")
-}
-
-// onlyResources rejects configurations that are built with patches, because the files that
-// kustomize would then load are not known in advance.
-func (s *survey) onlyResources(k *kustomization) {
-	for i := 0; i+1 < len(k.root.Content); i += 2 {
-		switch name := k.root.Content[i].Value; name {
-		case "apiVersion", "kind", "metadata", "resources":
-		default:
-			s.fault(k.at(k.root.Content[i], name), "is not supported in a kustomization that configures generators, "+
-				"transformers or validators: list plain files")
-		}
-	}
 }
 
 // inlineConfig checks a transformer that is written inside the kustomization.
@@ -311,13 +294,4 @@ func redacted(value string) string {
 		}
 	}
 	return text.Shorten(value, longest)
-}
-
-// dropRemotes removes the remote bases of a kustomization, if the renderer is to read only local ones.
-func (s *survey) dropRemotes(k *kustomization) {
-	for _, name := range []string{"resources", "bases", "components"} {
-		if list := field(k.root, name); list != nil && s.r.onlyLocal {
-			list.Content, k.changed = slices.DeleteFunc(list.Content, func(n *yaml.Node) bool { return isRemote(n.Value) }), true
-		}
-	}
 }

@@ -129,7 +129,7 @@ func (r *renderer) unlistable(name string, d fs.DirEntry) string {
 // openAsFlux returns a kustomization with the fields that kustomize will see. Flux decodes the
 // topmost one leniently and writes it again.
 func (s *survey) openAsFlux(file string, docs []document) (*kustomization, bool) {
-	k := &kustomization{file: file, changed: file == s.root}
+	k := &kustomization{faultList: s.faultList, r: s.r, file: file, changed: file == s.root}
 	if len(docs) > 0 {
 		k.doc = docs[0]
 	}
@@ -138,38 +138,37 @@ func (s *survey) openAsFlux(file string, docs []document) (*kustomization, bool)
 		s.fault(place{file: file, line: k.doc.line}, "is not a valid kustomization: %s", kustomizeReason(err.Error()))
 		return nil, false
 	}
-	e := &edit{s: s, k: k}
 	if k.changed {
-		s.compare(k, k.doc.root, e.node(typed), "")
-		s.changeAsFlux(&typed)
+		k.compare(k.doc.root, k.node(typed), "")
+		k.changeAsFlux(&typed)
 	}
-	k.root = e.node(typed)
+	k.root = k.node(typed)
 	placeLike(k.root, k.doc.root)
 	return k, true
 }
 
 // changeAsFlux applies Changes.Images and Changes.BuildMetadata by the rules of Flux.
-func (s *survey) changeAsFlux(k *types.Kustomization) {
-	c := s.r.changes
+func (k *kustomization) changeAsFlux(typed *types.Kustomization) {
+	c := k.r.changes
 	switch {
 	case len(c.BuildMetadata) > 0:
-		k.BuildMetadata = c.BuildMetadata
-	case len(k.Resources) == 0 && k.Namespace != emptyNamespace:
-		k.BuildMetadata = []string{types.OriginAnnotations}
+		typed.BuildMetadata = c.BuildMetadata
+	case len(typed.Resources) == 0 && typed.Namespace != emptyNamespace:
+		typed.BuildMetadata = []string{types.OriginAnnotations}
 	}
 	for _, image := range c.Images {
-		at := slices.IndexFunc(k.Images, func(has types.Image) bool { return has.Name == image.Name })
+		at := slices.IndexFunc(typed.Images, func(has types.Image) bool { return has.Name == image.Name })
 		if at < 0 {
-			k.Images = append(k.Images, image)
+			typed.Images = append(typed.Images, image)
 			continue
 		}
-		if was := k.Images[at]; !s.r.flux.ReplaceImages {
+		if was := typed.Images[at]; !k.r.flux.ReplaceImages {
 			image.NewName, image.TagSuffix = cmp.Or(image.NewName, was.NewName), was.TagSuffix
 			if image.NewTag+image.Digest == "" {
 				image.NewTag, image.Digest = was.NewTag, was.Digest
 			}
 		}
-		k.Images[at] = image
+		typed.Images[at] = image
 	}
 }
 
@@ -178,22 +177,22 @@ func (s *survey) changeAsFlux(k *types.Kustomization) {
 const emptyNamespace = "_placeholder"
 
 // compare warns about the parts of a kustomization that Flux ignores or changes.
-func (s *survey) compare(k *kustomization, written, read *yaml.Node, key string) {
+func (k *kustomization) compare(written, read *yaml.Node, key string) {
 	if written = resolved(written); written == nil {
 		return
 	}
-	at := manifests.Origin{File: tree.OriginIn(s.r.files, k.file), Line: k.doc.at(written)}
+	at := manifests.Origin{File: tree.OriginIn(k.r.files, k.file), Line: k.doc.at(written)}
 	switch {
 	case read == nil:
 		if key != "<<" && (written.Tag == "!!str" && written.Value != "" || written.Kind == yaml.SequenceNode && len(written.Content) > 0) {
-			s.r.warnings.addf("%s: Flux ignores the unknown field %q", at, short(key))
+			k.r.warnings.addf("%s: Flux ignores the unknown field %q", at, short(key))
 		}
 	case written.Kind == yaml.ScalarNode && written.Tag != "!!null" && read.Tag == "!!str" && read.Value != written.Value:
-		s.r.warnings.add(manifests.UnquotedNumber.Warningf(at, "Flux reads the value of %s as a number or boolean and changes it, "+
+		k.r.warnings.add(manifests.UnquotedNumber.Warningf(at, "Flux reads the value of %s as a number or boolean and changes it, "+
 			"like 1.30 to 1.3: quote it", short(key)))
 	}
 	if read != nil {
-		eachChild(written, read, func(name string, a, b *yaml.Node) { s.compare(k, a, b, cmp.Or(name, key)) })
+		eachChild(written, read, func(name string, a, b *yaml.Node) { k.compare(a, b, cmp.Or(name, key)) })
 	}
 }
 

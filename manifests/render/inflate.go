@@ -39,6 +39,10 @@ const mostCharts = 100
 
 // charts is the state of the helmCharts in one build.
 type charts struct {
+	*faultList
+	r *renderer
+	// inflated contains the objects that charts rendered, by overlay file and by kind and name.
+	inflated map[string]map[string]manifests.Object
 	// kustomizations and entries are keyed by directory.
 	kustomizations map[string]*kustomization
 	entries        map[string][]chartEntry
@@ -46,6 +50,13 @@ type charts struct {
 	// overlay passes its own namespace.
 	turns  map[string][][]byte
 	visits int
+}
+
+func newCharts(r *renderer, faults *faultList) *charts {
+	return &charts{
+		faultList: faults, r: r, inflated: map[string]map[string]manifests.Object{},
+		kustomizations: map[string]*kustomization{}, entries: map[string][]chartEntry{}, turns: map[string][][]byte{},
+	}
 }
 
 type chartEntry struct {
@@ -58,110 +69,100 @@ type chartEntry struct {
 
 // listCharts replaces each chart of a kustomization by a resource file, because kustomize would run
 // a program for it.
-func (s *survey) listCharts(k *kustomization, dir string) {
-	if s.charts.entries == nil {
-		s.charts = charts{kustomizations: map[string]*kustomization{}, entries: map[string][]chartEntry{}, turns: map[string][][]byte{}}
-	}
-	s.charts.kustomizations[dir] = k
+func (h *charts) listCharts(k *kustomization, dir string, overlay map[string][]byte) {
+	h.kustomizations[dir] = k
 	list := field(k.root, "helmCharts")
 	if list == nil || len(list.Content) == 0 {
 		return
 	}
 	at := k.at(list, "helmCharts")
 	switch {
-	case s.r.options.Inflate == nil:
-		s.faultBy(ErrProgram, at, "is not supported here, because it runs the helm program: commit the rendered chart")
+	case h.r.options.Inflate == nil:
+		h.faultBy(ErrProgram, at, "is not supported here, because it runs the helm program: commit the rendered chart")
 		return
 	case len(list.Content) > mostCharts:
-		s.fault(at, "lists more than %d charts", mostCharts)
+		h.fault(at, "lists more than %d charts", mostCharts)
 		return
 	}
 	var globals types.HelmGlobals
 	if n := field(k.root, "helmGlobals"); n != nil && decodeNode(n, &globals) != nil {
-		s.fault(k.at(n, "helmGlobals"), "is not valid: chartHome and configHome must be strings")
+		h.fault(k.at(n, "helmGlobals"), "is not valid: chartHome and configHome must be strings")
 		return
 	}
 	for i, n := range list.Content {
 		name := fmt.Sprintf(".helm-chart-%d.yaml", i)
-		c := HelmChart{Files: s.r.files, Dir: dir, Home: path.Join(dir, cmp.Or(globals.ChartHome, types.HelmDefaultHome))}
+		c := HelmChart{Files: h.r.files, Dir: dir, Home: path.Join(dir, cmp.Or(globals.ChartHome, types.HelmDefaultHome))}
 		if at = k.at(n, "helmCharts"); decodeNode(resolved(n), &c.HelmChart) != nil {
-			s.fault(at, "has an entry that is not valid: one of its fields has the wrong type")
+			h.fault(at, "has an entry that is not valid: one of its fields has the wrong type")
 		}
 		file := path.Join(dir, name)
-		s.charts.entries[dir] = append(s.charts.entries[dir], chartEntry{c, at, file, map[string][]byte{}})
-		s.overlay[file], s.inflated[file] = nil, map[string]manifests.Object{}
-		(&edit{s: s, k: k}).add("resources", name)
+		h.entries[dir] = append(h.entries[dir], chartEntry{c, at, file, map[string][]byte{}})
+		overlay[file], h.inflated[file] = nil, map[string]manifests.Object{}
+		k.add("resources", name)
 	}
 	k.without("helmCharts", "helmGlobals")
 }
 
-// inflate renders the listed charts.
-func (s *survey) inflate(ctx context.Context) {
-	if len(s.charts.entries) > 0 && len(s.faults) == 0 {
-		s.inflateBelow(ctx, s.dir, "")
-	}
-}
-
 // inflateBelow visits kustomizations in the order of kustomize. A chart without a namespace gets
 // that of the nearest kustomization.
-func (s *survey) inflateBelow(ctx context.Context, dir, namespace string) {
-	k := s.charts.kustomizations[dir]
-	if k == nil || s.charts.visits > mostBuilds { // only a cycle gets this far, and kustomize reports it
+func (h *charts) inflateBelow(ctx context.Context, dir, namespace string) {
+	k := h.kustomizations[dir]
+	if k == nil || h.visits > mostBuilds { // only a cycle gets this far, and kustomize reports it
 		return
 	}
-	s.charts.visits++
-	if n := field(k.root, "namespace"); n != nil && n.Tag != "!!null" && s.r.options.Kustomize != OlderKustomize {
+	h.visits++
+	if n := field(k.root, "namespace"); n != nil && n.Tag != "!!null" && h.r.options.Kustomize != OlderKustomize {
 		namespace = cmp.Or(n.Value, namespace)
 	}
-	for _, c := range s.charts.entries[dir] {
+	for _, c := range h.entries[dir] {
 		c.Namespace = cmp.Or(c.Namespace, namespace)
 		if _, done := c.texts[c.Namespace]; !done {
-			c.texts[c.Namespace] = s.inflateOne(ctx, c)
+			c.texts[c.Namespace] = h.inflateOne(ctx, c)
 		}
-		s.charts.turns[c.file] = append(s.charts.turns[c.file], c.texts[c.Namespace])
+		h.turns[c.file] = append(h.turns[c.file], c.texts[c.Namespace])
 	}
 	for _, name := range []string{"resources", "bases", "components"} {
 		for _, n := range cmp.Or(field(k.root, name), &yaml.Node{}).Content {
-			if below, err := Delink(s.r.files, path.Join(dir, resolved(n).Value)); err == nil {
-				s.inflateBelow(ctx, below, namespace)
+			if below, err := Delink(h.r.files, path.Join(dir, resolved(n).Value)); err == nil {
+				h.inflateBelow(ctx, below, namespace)
 			}
 		}
 	}
 }
 
 // inflateOne returns the objects of a chart as text.
-func (s *survey) inflateOne(ctx context.Context, c chartEntry) (text []byte) {
-	objects, warnings, err := s.r.options.Inflate(ctx, c.HelmChart)
+func (h *charts) inflateOne(ctx context.Context, c chartEntry) (text []byte) {
+	objects, warnings, err := h.r.options.Inflate(ctx, c.HelmChart)
 	if err != nil {
-		s.faultBy(err, c.at, "cannot be rendered: %v", err)
+		h.faultBy(err, c.at, "cannot be rendered: %v", err)
 		return nil
 	}
-	s.r.warnings.add(warnings...)
+	h.r.warnings.add(warnings...)
 	for _, o := range objects {
-		if s.r.options.Kustomize != OlderKustomize { // kustomize keeps the namespace of marked objects, and removes the mark
+		if h.r.options.Kustomize != OlderKustomize { // kustomize keeps the namespace of marked objects, and removes the mark
 			err = unstructured.SetNestedField(o.Object, "true", "metadata", "annotations", konfig.HelmGeneratedAnnotation)
 		}
 		doc, invalid := json.Marshal(o.Object)
 		if err != nil || invalid != nil {
-			s.fault(c.at, "renders %s, which cannot be written as JSON", o.ID())
+			h.fault(c.at, "renders %s, which cannot be written as JSON", o.ID())
 			return nil
 		}
 		text = append(append(append(text, "---\n"...), doc...), '\n')
-		s.inflated[c.file][o.GetKind()+"/"+o.GetName()] = o
+		h.inflated[c.file][o.GetKind()+"/"+o.GetName()] = o
 	}
 	return text
 }
 
 // traced restores the origin of an object from a chart, and the rules for fields that differ in
 // each rendering.
-func (s *survey) traced(res *resource.Resource, o *manifests.Object) {
-	known, ok := s.inflated[o.Origin.File]
+func (h *charts) traced(res *resource.Resource, o *manifests.Object, root string) {
+	known, ok := h.inflated[o.Origin.File]
 	if !ok {
 		return
 	}
 	before, ok := renamed(known, res.GetKind(), res.GetName())
 	if !ok {
-		o.Origin.File, o.Origin.Line = s.root, 0
+		o.Origin.File, o.Origin.Line = root, 0
 		return
 	}
 	o.Origin.File, o.Origin.Line = before.Origin.File, before.Origin.Line
@@ -185,17 +186,6 @@ func renamed(known map[string]manifests.Object, kind, name string) (best manifes
 	return best, found
 }
 
-// without removes fields from a kustomization.
-func (k *kustomization) without(names ...string) {
-	var kept []*yaml.Node
-	for i := 0; i+1 < len(k.root.Content); i += 2 {
-		if !slices.Contains(names, k.root.Content[i].Value) {
-			kept = append(kept, k.root.Content[i], k.root.Content[i+1])
-		}
-	}
-	k.root.Content = kept
-}
-
 // decodeNode decodes through JSON, because kustomize uses the JSON field names.
 func decodeNode(n *yaml.Node, into any) error {
 	text, err := yaml.Marshal(n)
@@ -206,10 +196,10 @@ func decodeNode(n *yaml.Node, into any) error {
 }
 
 // program adds an error if kustomize would run a program for the configuration.
-func (s *survey) program(at place, root *yaml.Node) bool {
+func (l *faultList) program(at place, root *yaml.Node) bool {
 	err := programIn(at, root)
 	if err != nil {
-		s.faults = append(s.faults, err)
+		l.faults = append(l.faults, err)
 	}
 	return err != nil
 }

@@ -10,14 +10,14 @@ import (
 
 // ksops replaces generators of KSOPS by their files, which are decrypted after the build like all
 // encrypted objects. The result is the same as that of the ksops program, which is not run.
-func (s *survey) ksops(k *kustomization, dir string) {
+func (k *kustomization) ksops(dir string) {
 	list := field(k.root, "generators")
-	if list == nil || list.Kind != yaml.SequenceNode || s.r.options.Decrypt == nil || s.r.flux != nil {
+	if list == nil || list.Kind != yaml.SequenceNode || k.r.options.Decrypt == nil || k.r.flux != nil {
 		return
 	}
 	var others, files []*yaml.Node
 	for _, n := range list.Content {
-		names := s.sealedFiles(dir, resolved(n).Value)
+		names := k.sealedFiles(dir, resolved(n).Value)
 		for _, name := range names {
 			files = append(files, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: name, Line: n.Line})
 		}
@@ -32,18 +32,18 @@ func (s *survey) ksops(k *kustomization, dir string) {
 	if len(others) == 0 {
 		k.without("generators")
 	}
-	resources := (&edit{s: s, k: k}).value("resources", yaml.SequenceNode)
+	resources := k.value("resources", yaml.SequenceNode)
 	resources.Style = 0
 	resources.Content = append(resources.Content, files...)
 }
 
 // sealedFiles returns the files that a KSOPS generator decrypts. It returns none for other
 // generators, for those that create Secrets from other files, and for names with a hash.
-func (s *survey) sealedFiles(dir, entry string) []string {
+func (k *kustomization) sealedFiles(dir, entry string) []string {
 	text := []byte(entry)
 	if !inline(entry) {
 		var err error
-		if text, err = s.r.read(path.Join(dir, entry)); err != nil {
+		if text, err = k.r.read(path.Join(dir, entry)); err != nil {
 			return nil // reported when the entry is checked
 		}
 	}
@@ -58,7 +58,7 @@ func (s *survey) sealedFiles(dir, entry string) []string {
 		return nil
 	}
 	for _, name := range generator.Files {
-		content, err := s.r.read(path.Join(dir, name))
+		content, err := k.r.read(path.Join(dir, name))
 		if err == nil && bytes.Contains(content, []byte("kustomize.config.k8s.io/")) {
 			return nil
 		}

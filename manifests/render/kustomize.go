@@ -45,8 +45,8 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 		return nil, err
 	}
 	objects, err := r.built(ctx, pre, dir)
-	if err != nil && len(pre.abridged) > 0 && ctx.Err() == nil {
-		pre.abridged = nil
+	if err != nil && len(pre.resources.abridged) > 0 && ctx.Err() == nil {
+		pre.resources.abridged = nil
 		objects, err = r.built(ctx, pre, dir)
 	}
 	for _, o := range objects {
@@ -89,11 +89,11 @@ func (r *renderer) build(ctx context.Context, pre *survey, dir string) (resmap.R
 	size := pre.size()
 	build, end := announce(ctx, pre.root, size)
 	defer end()
-	turn, err := builds.begin(ctx, pre.customSchema, size >= largeBuild)
+	turn, err := builds.begin(ctx, pre.resources.customSchema, size >= largeBuild)
 	if err != nil {
 		return nil, fmt.Errorf("waiting for another kustomize build to end: %w", context.Cause(ctx))
 	}
-	files := &jail{ctx: ctx, r: r, overlay: pre.overlay, turns: maps.Clone(pre.charts.turns), abridged: pre.abridged}
+	files := &jail{ctx: ctx, r: r, overlay: pre.overlay, turns: maps.Clone(pre.charts.turns), abridged: pre.resources.abridged}
 	type outcome struct {
 		built resmap.ResMap
 		err   error
@@ -102,7 +102,7 @@ func (r *renderer) build(ctx context.Context, pre *survey, dir string) (resmap.R
 	go func() {
 		defer turn()
 		var o outcome
-		if r.flux != nil && pre.customSchema {
+		if r.flux != nil && pre.resources.customSchema {
 			openapi.Schema() // in Flux, a custom schema adds to the built-in one
 		}
 		o.err = recovered(pre.root, func() (err error) {
@@ -155,7 +155,7 @@ func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 			res.CurId(), kustomizeReason(err.Error()))
 	}
 	content := c.content
-	if err := s.restore(content, c.placeholders); err != nil {
+	if err := s.resources.restore(content, c.placeholders); err != nil {
 		return manifests.Object{}, err
 	}
 	o := manifests.Object{
@@ -168,7 +168,7 @@ func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 	}
 	o.Object = i.content
 	s.r.emptyLabels(i)
-	s.traced(res, &o)
+	s.charts.traced(res, &o, s.root)
 	_, kind, err := i.types()
 	if err != nil || s.r.flux != nil {
 		return o, err
@@ -203,50 +203,17 @@ func (s *survey) origin(res *resource.Resource, content map[string]any) manifest
 			origin.File = url
 			return origin
 		}
-		if s.inflated[origin.File] != nil {
+		if s.charts.inflated[origin.File] != nil {
 			return origin
 		}
 		if canonical, err := Delink(s.r.files, origin.File); err == nil {
 			origin.File = canonical
 		}
-		origin.Line = s.lines[origin.File].find(res.GetKind(), res.GetName())
+		origin.Line = s.resources.lines[origin.File].find(res.GetKind(), res.GetName())
 	case annotation.ConfiguredIn != "":
 		origin.File = path.Join(s.dir, annotation.ConfiguredIn)
 	}
 	return origin
-}
-
-// outline lists the objects in a file with their lines.
-type outline struct {
-	byKind map[string]map[string]int // kind -> name -> line
-}
-
-func (o outline) objects() (n int) {
-	for _, names := range o.byKind {
-		n += len(names)
-	}
-	return n
-}
-
-// find returns the line of an object, or 0. If kustomize added a prefix or suffix to the name, it
-// returns the object with the longest name that the new name contains.
-func (o outline) find(kind, name string) int {
-	names := o.byKind[kind]
-	if line, ok := names[name]; ok {
-		return line
-	}
-	best, line := "", 0
-	for candidate, at := range names {
-		if strings.Contains(name, candidate) && (len(candidate) > len(best) || len(candidate) == len(best) && candidate < best) {
-			best, line = candidate, at
-		}
-	}
-	if line == 0 && len(names) == 1 {
-		for _, at := range names {
-			return at // completely renamed, but the only one of its kind
-		}
-	}
-	return line
 }
 
 // jailRoot is the path of the repository that kustomize sees. Paths that leave it with .. do not

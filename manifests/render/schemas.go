@@ -50,17 +50,17 @@ type abridged struct {
 }
 
 // abridge returns a file of resources without its schemas; nil if it has none that can be left out.
-func (s *survey) abridge(file string, data []byte) []byte {
-	if s.r.options.Variables != nil || s.customSchema || s.configs[file] || !bytes.Contains(data, []byte(schemaField)) {
+func (f *resourceFiles) abridge(file string, data []byte) []byte {
+	if f.r.options.Variables != nil || f.customSchema || f.configs[file] || !bytes.Contains(data, []byte(schemaField)) {
 		return nil
 	}
 	digest := sha256.Sum256(data)
 	a := abridgedOnce(file, data, digest)
 	if a.text != nil {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		s.abridged[file] = a.text
-		maps.Copy(s.schemas, a.schemas)
+		f.mu.Lock()
+		defer f.mu.Unlock()
+		f.abridged[file] = a.text
+		maps.Copy(f.schemas, a.schemas)
 	}
 	return a.text
 }
@@ -163,12 +163,12 @@ func namesSchema(text []byte) bool {
 }
 
 // restore puts the schemas back into an object with this number of placeholders. It fails if one is elsewhere.
-func (s *survey) restore(object map[string]any, left int) error {
-	if len(s.abridged) == 0 {
+func (f *resourceFiles) restore(object map[string]any, left int) error {
+	if len(f.abridged) == 0 {
 		return nil
 	}
 	for _, holder := range schemaHolders(object) {
-		if schema, found := s.schemas[placeholderIn(holder)]; found {
+		if schema, found := f.schemas[placeholderIn(holder)]; found {
 			holder[schemaField] = runtime.DeepCopyJSONValue(schema) // callers change objects
 			left--
 		}

@@ -98,8 +98,8 @@ func TestKustomizeGetsNoSchema(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.built(t.Context(), s, "."); err != nil || len(s.schemas) != 1 || strings.Contains(string(s.abridged["all.yaml"]), "size") {
-		t.Errorf("got %v with %s", err, s.abridged["all.yaml"])
+	if _, err := r.built(t.Context(), s, "."); err != nil || len(s.resources.schemas) != 1 || strings.Contains(string(s.resources.abridged["all.yaml"]), "size") {
+		t.Errorf("got %v with %s", err, s.resources.abridged["all.yaml"])
 	}
 }
 

@@ -27,25 +27,6 @@ type outlineKey struct {
 	decrypts bool
 }
 
-// sharedOutline is outlineOf for a file that another build may have read.
-func (s *survey) sharedOutline(file string, data []byte) (outline, error) {
-	if s.configs[file] || s.r.options.Variables != nil {
-		return s.outlineOf(file, data)
-	}
-	key := outlineKey{sha256.Sum256(data), s.r.options.Decrypt != nil}
-	if o, found := knownOutlines.Get(key); found {
-		return o, nil
-	}
-	// What passes the strictest reading causes no warning in any other.
-	strict := &survey{r: newRenderer(nil, "", Options{Decrypt: s.r.options.Decrypt})}
-	o, err := strict.outlineOf(file, data)
-	if err != nil {
-		return s.outlineOf(file, data)
-	}
-	knownOutlines.Add(key, o)
-	return o, nil
-}
-
 // converted is a resource of kustomize as an object.
 type converted struct {
 	content map[string]any

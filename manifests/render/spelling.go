@@ -15,7 +15,7 @@ var surveyed = strings.Fields(`resources bases components generators transformer
 
 // plainlyWritten makes sure that the survey sees each file that kustomize reads. The survey needs
 // the fields under their exact names.
-func (s *survey) plainlyWritten(k *kustomization) {
+func (k *kustomization) plainlyWritten() {
 	for i := 0; i < len(k.root.Content); i += 2 {
 		key := k.root.Content[i]
 		if name := exactName(key.Value); name != "" && key.Kind == yaml.ScalarNode && field(k.root, name) == nil {
@@ -23,7 +23,7 @@ func (s *survey) plainlyWritten(k *kustomization) {
 		}
 	}
 	if name := overlookedKey(k.root); name != "" {
-		s.fault(k.at(k.root, name), "must be written once, and not through an anchor")
+		k.fault(k.at(k.root, name), "must be written once, and not through an anchor")
 	}
 	for _, name := range []string{"patches", "patchesJson6902", "replacements", "openapi", "configMapGenerator", "secretGenerator"} {
 		value := field(k.root, name)
@@ -35,7 +35,7 @@ func (s *survey) plainlyWritten(k *kustomization) {
 				continue
 			}
 			if err := remoteInside(k.file, k.doc, resolved(entry), ""); err != nil {
-				s.faults = append(s.faults, err)
+				k.faults = append(k.faults, err)
 			}
 		}
 	}

@@ -6,12 +6,8 @@ import (
 	"io/fs"
 	"path"
 	"slices"
-	"strings"
-	"sync"
 
 	"go.yaml.in/yaml/v3"
-
-	"github.com/refloat-dev/refloat/manifests"
 )
 
 // survey contains what is known about a kustomization before it is built. It has read every
@@ -21,36 +17,23 @@ import (
 // It is needed because kustomize would fetch URLs and run git for entries that look remote, does
 // not limit what it parses, and reports no lines.
 type survey struct {
+	*faultList
 	r         *renderer
 	unit, dir string
 	root      string // the kustomization file of dir
 
-	overlay map[string][]byte
-	fetched map[string]string // overlay file -> source URL
-	// inflated contains the objects that charts rendered, by overlay file and by kind and name.
-	inflated map[string]map[string]manifests.Object
-	lines    map[string]outline
-	charts   charts
-	// mergedSecrets are the names of the Secrets that generators merge into.
-	mergedSecrets []string
-
-	// abridged has files without their schemas, and schemas what the placeholders stand for: see schemas.go.
-	mu       sync.Mutex
-	abridged map[string][]byte
-	schemas  map[string]any
+	overlay   map[string][]byte
+	fetched   map[string]string // overlay file -> source URL
+	charts    *charts
+	resources *resourceFiles
 
 	keepOrigin   bool // the user wants origin annotations
-	customSchema bool
 	sorts        bool
 	namespacedBy string // the nearest kustomization above the current one that sets a namespace
 
-	visited   map[string]bool
-	names     map[string][]string // directories that each directory names, including duplicates
-	files     map[string][]string // resource files that each directory names
-	resources []string            // resource files without duplicates
-	listed    map[string]bool     // the files in resources
-	configs   map[string]bool     // configuration files of transformers and similar plugins
-	faults    []error
+	visited map[string]bool
+	names   map[string][]string // directories that each directory names, including duplicates
+	files   map[string][]string // resource files that each directory names
 }
 
 // maxKustomizations limits how many kustomizations a build may reach.
@@ -58,31 +41,30 @@ const maxKustomizations = 5_000
 
 func (r *renderer) survey(ctx context.Context, unit, dir string) (*survey, error) {
 	s := &survey{
-		r: r, unit: unit, dir: dir,
-		overlay:  map[string][]byte{},
-		fetched:  map[string]string{},
-		inflated: map[string]map[string]manifests.Object{},
-		lines:    map[string]outline{},
-		visited:  map[string]bool{},
-		names:    map[string][]string{},
-		files:    map[string][]string{},
-		listed:   map[string]bool{},
-		configs:  map[string]bool{},
-		abridged: map[string][]byte{}, schemas: map[string]any{},
+		faultList: &faultList{}, r: r, unit: unit, dir: dir,
+		overlay: map[string][]byte{},
+		fetched: map[string]string{},
+		visited: map[string]bool{},
+		names:   map[string][]string{},
+		files:   map[string][]string{},
 	}
+	s.charts = newCharts(r, s.faultList)
+	s.resources = newResourceFiles(r, s.overlay)
 	s.directory(ctx, dir, place{file: dir}, false)
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
 	}
 	s.builds()
-	s.inflate(ctx)
+	if len(s.charts.entries) > 0 && len(s.faults) == 0 {
+		s.charts.inflateBelow(ctx, dir, "")
+	}
 	if err := joined(s.faults); err != nil {
 		return nil, err
 	}
-	if err := s.outlines(ctx); err != nil {
+	if err := s.resources.outlines(ctx); err != nil {
 		return nil, err
 	}
-	return s, s.keepStringData()
+	return s, s.resources.keepStringData()
 }
 
 // place is a location in a kustomization.
@@ -92,15 +74,18 @@ type place struct {
 	field string
 }
 
-func (s *survey) fault(at place, format string, args ...any) { s.faultBy(nil, at, format, args...) }
+// faultList collects the faults in the kustomizations of a build.
+type faultList struct{ faults []error }
+
+func (l *faultList) fault(at place, format string, args ...any) { l.faultBy(nil, at, format, args...) }
 
 // faultBy adds a fault with a cause that callers can handle.
-func (s *survey) faultBy(cause error, at place, format string, args ...any) {
+func (l *faultList) faultBy(cause error, at place, format string, args ...any) {
 	message := fmt.Sprintf(format, args...)
 	if at.field != "" {
 		message = at.field + " " + message
 	}
-	s.faults = append(s.faults, &InputError{File: at.file, Line: at.line, Message: message, Err: cause})
+	l.faults = append(l.faults, &InputError{File: at.file, Line: at.line, Message: message, Err: cause})
 }
 
 // directory reads the kustomization of a directory and everything that it reaches. forConfigs is
@@ -125,25 +110,25 @@ func (s *survey) directory(ctx context.Context, dir string, from place, forConfi
 	if !ok {
 		return
 	}
-	s.dropRemotes(k)
+	k.dropRemotes()
 	if dir == s.dir && s.r.changes != nil {
-		s.change(k, dir)
+		k.change(dir)
 	}
 	if forConfigs {
-		s.onlyResources(k)
+		k.onlyResources()
 	}
 	if field(k.root, "namespace") != nil {
 		defer func(above string) { s.namespacedBy = above }(s.namespacedBy)
 		s.namespacedBy = file
 	}
-	s.plainlyWritten(k)
+	k.plainlyWritten()
 	s.earlyNamespace(k)
-	s.ksops(k, dir)
+	k.ksops(dir)
 	for i := 0; i+1 < len(k.root.Content); i += 2 {
 		name, value := k.root.Content[i].Value, resolved(k.root.Content[i+1])
 		s.field(ctx, k, dir, name, value, forConfigs)
 	}
-	s.listCharts(k, dir)
+	s.charts.listCharts(k, dir, s.overlay)
 	s.asNewer(k, dir)
 	if dir == s.dir {
 		s.askForOrigins(k)
@@ -172,18 +157,6 @@ func (s *survey) kustomizationIn(dir string, from place) (string, bool) {
 	return "", false
 }
 
-// kustomization is one parsed kustomization file.
-type kustomization struct {
-	file    string
-	doc     document
-	root    *yaml.Node
-	changed bool // root differs from the text
-}
-
-func (k kustomization) at(n *yaml.Node, field string) place {
-	return place{file: k.file, line: k.doc.at(n), field: field}
-}
-
 func (s *survey) open(file string) (*kustomization, bool) {
 	var docs []document
 	err := recovered(file, func() error {
@@ -207,7 +180,7 @@ func (s *survey) open(file string) (*kustomization, bool) {
 		s.fault(place{file: file, line: docs[0].line}, "is not a kustomization: it is %s", kindOfNode(docs[0].root))
 		return nil, false
 	}
-	return &kustomization{file: file, doc: docs[0], root: docs[0].root}, true
+	return &kustomization{faultList: s.faultList, r: s.r, file: file, doc: docs[0], root: docs[0].root}, true
 }
 
 // askForOrigins makes kustomize add the origin of objects. It does not change the file in the
@@ -253,108 +226,4 @@ func uncomment(n *yaml.Node) {
 	for _, child := range n.Content {
 		uncomment(child)
 	}
-}
-
-// outlines parses the resource files in parallel and records where each object is.
-func (s *survey) outlines(ctx context.Context) error {
-	results, err := mapFiles(ctx, s.resources, s.outline)
-	if err != nil {
-		return err
-	}
-	for i, file := range s.resources {
-		s.lines[file] = results[i]
-	}
-	return nil
-}
-
-func (s *survey) outline(file string) (outline, error) {
-	data, ok := s.overlay[file]
-	if !ok {
-		var err error
-		if data, err = s.r.read(file); err != nil {
-			return outline{}, err
-		}
-		if text := s.abridge(file, data); text != nil {
-			data = text
-		}
-	}
-	return s.sharedOutline(file, data)
-}
-
-func (s *survey) outlineOf(file string, data []byte) (outline, error) {
-	o := outline{byKind: map[string]map[string]int{}}
-	docs, err := s.r.documents(file, data)
-	if err != nil {
-		return o, err
-	}
-	for _, d := range docs {
-		if err := s.r.refused(file, d); err != nil {
-			return o, err
-		}
-		if s.configs[file] {
-			if err := programIn(place{file: file, line: d.at(d.root)}, d.root); err != nil {
-				return o, err
-			}
-			if err := remoteInside(file, d, d.root, ""); err != nil {
-				return o, err
-			}
-		}
-		if err := o.add(file, d, d.root); err != nil && s.r.flux != nil {
-			s.r.suspectedFaults.add(err)
-		} else if err != nil {
-			return o, err
-		}
-	}
-	return o, nil
-}
-
-// add records an object, or the items of a list, from its structure. kustomize decodes the values.
-func (o outline) add(file string, d document, n *yaml.Node) error {
-	if n.Kind != yaml.MappingNode {
-		return inputErrorf(file, d.at(n), "is %s, not a Kubernetes object", kindOfNode(n))
-	}
-	i := item{file: file, line: d.at(n), content: map[string]any{"apiVersion": scalar(n, "apiVersion"), "kind": scalar(n, "kind")}}
-	_, kind, err := i.types()
-	if err != nil {
-		return err
-	}
-	items := field(n, "items")
-	if kind == "List" || (strings.HasSuffix(kind, "List") && items != nil && items.Kind == yaml.SequenceNode) {
-		return o.addItems(file, d, items, kind)
-	}
-	metadata := map[string]any{}
-	for _, name := range []string{"name", "generateName"} {
-		if v := field(field(n, "metadata"), name); v != nil && v.Tag != "!!null" {
-			metadata[name] = v.Value
-		}
-	}
-	i.content["metadata"] = metadata
-	name, _ := metadata["name"].(string)
-	if err := i.check(kind); err != nil && !strings.Contains(name, "${") { // checked when it is replaced
-		return err
-	}
-	if o.byKind[kind] == nil {
-		o.byKind[kind] = map[string]int{}
-	}
-	o.byKind[kind][name] = i.line
-	return nil
-}
-
-func (o outline) addItems(file string, d document, items *yaml.Node, kind string) error {
-	if items == nil || items.ShortTag() == "!!null" {
-		return nil
-	}
-	if items.Kind != yaml.SequenceNode {
-		return inputErrorf(file, d.at(items), "%s has items that are not a list", kind)
-	}
-	for _, element := range items.Content {
-		element = resolved(element)
-		if kind != "List" && field(element, "kind") == nil {
-			continue // a typed list: kustomize knows the type of its items
-		}
-		if err := o.add(file, d, element); err != nil {
-			return err
-		}
-	}
-	return nil
 }

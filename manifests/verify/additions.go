@@ -149,17 +149,17 @@ func counterpart(list any, live []any, i int) any {
 }
 
 // findAdditions notes the additions of a live object that no rule and no inventory explains.
-func (v *verifier) findAdditions(c *comparison, want, have map[string]any) {
-	id := v.kinds.LiveID(c.object)
+func (m *comparer) findAdditions(c *comparison, want, have map[string]any) {
+	id := m.kinds.LiveID(c.object)
 	if len(guarded(id.GroupKind())) == 0 || createdOnly(c.object) {
 		return
 	}
 	c.additions = slices.DeleteFunc(additions(id.GroupKind(), want, nil, have), func(d difference) bool {
 		return c.ignored.match(d.path) != nil
 	})
-	if v.installed(id) {
-		c.trusted = !v.report.ByInventory && len(c.additions) > 0
-		c.additions = v.withoutInstalled(id, have, c.additions)
+	if m.inventory.installed(id) {
+		c.trusted = m.inventory.earlier == nil && len(c.additions) > 0
+		c.additions = m.inventory.withoutInstalled(id, have, c.additions)
 	}
 }
 
@@ -172,17 +172,17 @@ func (f difference) overlaps(other difference) bool {
 // askAboutAdditions shows with dry runs what defaults, webhooks and policies add to the rendered object.
 // All other additions are differences. An update needs no quota and has the real name. But many webhooks
 // handle only creations, and those need another name.
-func (v *verifier) askAboutAdditions(ctx context.Context, c *comparison) error {
+func (m *comparer) askAboutAdditions(ctx context.Context, c *comparison) error {
 	if len(c.additions) == 0 || c.trouble != "" || c.weak != "" {
 		return nil
 	}
-	want, have, err := v.pruned(ctx, c, c.desired, nil)
+	want, have, err := m.pruned(ctx, c, c.desired, nil)
 	if err != nil {
-		return v.unprunable(ctx, c, err)
+		return c.unprunable(ctx, err)
 	}
-	id := v.kinds.LiveID(c.object)
+	id := m.kinds.LiveID(c.object)
 	excuse := func(send verb, name string) error {
-		admitted, err := v.admit(ctx, c, send, name)
+		admitted, err := m.admit(ctx, c, send, name)
 		if err == nil {
 			c.additions = narrowed(c.additions, additions(id.GroupKind(), want, admitted, have))
 		}
@@ -196,15 +196,15 @@ func (v *verifier) askAboutAdditions(ctx context.Context, c *comparison) error {
 		}
 	}
 	switch {
-	case incomplete(err) && !v.installed(id): // otherwise, the inventory has the rest
+	case incomplete(err) && !m.inventory.installed(id): // otherwise, the inventory has the rest
 		c.weak = "only its rendered fields were compared, because it is a patch for an object that something else creates"
 		return nil
 	case err != nil && !incomplete(err):
-		return v.unanswered(ctx, c, err)
+		return m.unanswered(ctx, c, err)
 	}
 	found := slices.DeleteFunc(c.additions, func(d difference) bool { return slices.ContainsFunc(c.found, d.overlaps) })
 	attribute(found, have, c.live.GetManagedFields(), c.object.Manager())
-	c.found = append(c.found, found[:min(len(found), max(v.most()-len(c.found), 0))]...)
+	c.found = append(c.found, found[:min(len(found), max(m.most()-len(c.found), 0))]...)
 	return nil
 }
 
@@ -225,14 +225,14 @@ func narrowed(a, b []difference) (both []difference) {
 }
 
 // admit returns what the API server makes of the rendered object if it is sent under a name.
-func (v *verifier) admit(ctx context.Context, c *comparison, send verb, name string) (admitted map[string]any, err error) {
+func (m *comparer) admit(ctx context.Context, c *comparison, send verb, name string) (admitted map[string]any, err error) {
 	renamed := &unstructured.Unstructured{Object: plain(c.desired)}
 	renamed.SetName(name)
 	body, err := json.Marshal(renamed.Object)
 	if err != nil {
 		return nil, err
 	}
-	result, err := v.dryRun(ctx, send, cluster.Write{
+	result, err := m.dryRun(ctx, send, cluster.Write{
 		Resource:  c.resource,
 		Namespace: c.live.GetNamespace(),
 		Name:      name,

@@ -5,7 +5,9 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
+	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -16,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // Class describes why a live object exists. Findings and groups only contain objects that were
@@ -51,8 +54,25 @@ type stray struct {
 	live     *Live
 }
 
+// classifier collects the live objects, and finds out why each exists.
+type classifier struct {
+	*target
+	inventory *inventoryCheck
+
+	mu     sync.Mutex
+	groups map[Group]Group
+	strays []stray
+	live   map[manifests.ID]*Live
+	// ownedMakers are the Flux and Argo CD objects that their owners create again.
+	ownedMakers []manifests.ID
+}
+
+func newClassifier(t *target) *classifier {
+	return &classifier{target: t, inventory: newInventoryCheck(t.Expected), groups: map[Group]Group{}, live: map[manifests.ID]*Live{}}
+}
+
 // stray adds a live object of a list. whole is nil if only its metadata was read.
-func (v *verifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, whole *unstructured.Unstructured) {
+func (c *classifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, whole *unstructured.Unstructured) {
 	s := stray{
 		id:     manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.Namespace, Name: m.Name},
 		labels: m.Labels, annotations: m.Annotations, generateName: m.GenerateName, generation: m.Generation,
@@ -67,41 +87,29 @@ func (v *verifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, wh
 			s.managers = append(s.managers, entry.Manager)
 		}
 	}
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	if _, rendered := v.rendered(s.id); rendered {
-		v.listed(r, m, whole, Rendered, "it is in the repository")
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if _, rendered := c.rendered(s.id); rendered {
+		c.listed(r, m, whole, Rendered, "it is in the repository")
 		return
 	}
-	if v.ownersExplain(s, m.OwnerReferences) {
+	if c.ownersExplain(s, m.OwnerReferences) {
 		// These are most objects, and they can be classified without the others.
-		v.group(Derived, byOwner, s.id)
+		c.group(Derived, byOwner, s.id)
 		if isMaker(s.id) {
-			v.ownedMakers = append(v.ownedMakers, s.id)
+			c.ownedMakers = append(c.ownedMakers, s.id)
 		}
-		v.listed(r, m, whole, Derived, byOwner)
+		c.listed(r, m, whole, Derived, byOwner)
 		return
 	}
-	s.live = v.listed(r, m, whole, "", "")
-	v.strays = append(v.strays, s)
-}
-
-// rendered returns the index of the rendered object with this ID. In a listing, objects that
-// are never written do not count, because the listing shows what comes back. Hooks that do
-// not run in a rebuild still count.
-func (v *verifier) rendered(id manifests.ID) (i int, ok bool) {
-	i, ok = v.index[id]
-	if !ok || v.Listing == nil {
-		return i, ok
-	}
-	rules := v.objects[i].Rules
-	return i, rules == nil || rules.Write != manifests.WriteNever || rules.Hook != nil
+	s.live = c.listed(r, m, whole, "", "")
+	c.strays = append(c.strays, s)
 }
 
 // group counts an object that is not extra. The caller must hold the lock.
-func (v *verifier) group(class Class, reason string, id manifests.ID) {
+func (c *classifier) group(class Class, reason string, id manifests.ID) {
 	key := Group{Class: class, Reason: reason}
-	g, ok := v.groups[key]
+	g, ok := c.groups[key]
 	if !ok {
 		g = Group{Class: class, Reason: reason, Example: id}
 	}
@@ -109,7 +117,7 @@ func (v *verifier) group(class Class, reason string, id manifests.ID) {
 	if id.Compare(g.Example) < 0 {
 		g.Example = id
 	}
-	v.groups[key] = g
+	c.groups[key] = g
 }
 
 func metadataOf(u *unstructured.Unstructured) *metav1.PartialObjectMetadata {
@@ -121,35 +129,35 @@ func metadataOf(u *unstructured.Unstructured) *metav1.PartialObjectMetadata {
 }
 
 // sortOut classifies the strays when all objects are known.
-func (v *verifier) sortOut() {
+func (c *classifier) sortOut() (extra []Finding, others []Group) {
 	known := map[manifests.ID]bool{}
-	for id := range v.index {
+	for id := range c.index {
 		known[id] = true
 	}
-	for _, s := range v.strays {
+	for _, s := range c.strays {
 		known[s.id] = true
 	}
-	for _, id := range v.ownedMakers {
+	for _, id := range c.ownedMakers {
 		known[id] = true
 	}
-	v.addSubscribed(known)
-	makers := newMakers(v.Makers, known, v.strays)
-	for _, l := range v.live {
+	c.addSubscribed(known)
+	makers := newMakers(c.Makers, known, c.strays)
+	for _, l := range c.live {
 		l.AppliedBy = makers.ofLive(l)
 	}
-	installed := installationsOf(v.objects)
-	for _, s := range v.strays {
-		class, reason := v.classify(s, makers)
-		if class == Extra && v.generated(s.id, s.generateName) {
+	installed := installationsOf(c.objects)
+	for _, s := range c.strays {
+		class, reason := c.classify(s, makers)
+		if class == Extra && c.generated(s.id, s.generateName) {
 			class, reason = Expected, ofNameless
 		}
-		if class == Extra && v.ofProject(s.id) {
+		if class == Extra && c.ofProject(s.id) {
 			class, reason = Derived, projectNamespace
 		}
 		if class == Extra && installed.explains(s) {
 			class, reason = Derived, operatorCRD
 		}
-		if _, named := v.index[s.id]; named && class == Extra {
+		if _, named := c.index[s.id]; named && class == Extra {
 			reason = LeftAlone
 		}
 		if s.live != nil {
@@ -157,12 +165,12 @@ func (v *verifier) sortOut() {
 			s.live.Class, s.live.Reason = class, reason
 		}
 		if class == Extra {
-			v.report.Extra = append(v.report.Extra, Finding{ID: s.id, Detail: reason + when(reason != LeftAlone, writtenBy(s))})
+			extra = append(extra, Finding{ID: s.id, Detail: reason + when(reason != LeftAlone, writtenBy(s))})
 			continue
 		}
-		v.group(class, reason, s.id)
+		c.group(class, reason, s.id)
 	}
-	v.report.Others = slices.SortedFunc(maps.Values(v.groups), func(a, b Group) int {
+	return extra, slices.SortedFunc(maps.Values(c.groups), func(a, b Group) int {
 		return cmp.Or(strings.Compare(string(a.Class), string(b.Class)), strings.Compare(a.Reason, b.Reason))
 	})
 }
@@ -182,16 +190,16 @@ func ofUser(s stray) bool {
 
 // classify returns the class and reason of a stray. Where they rest on what the object says about
 // itself, the inventory has to agree.
-func (v *verifier) classify(s stray, makers *makers) (Class, string) {
+func (c *classifier) classify(s stray, makers *makers) (Class, string) {
 	known := makers.known
-	class, reason := classify(s, makers, v.expected)
+	class, reason := classify(s, makers, c.inventory.expected)
 	if class == Extra && s.owned {
 		class, reason = Derived, byOwner
 	}
 	// The operators of OpenShift create objects all the time.
 	_, always := ofOpenShift(s, known)
 	if reason == byOwner || reason == addOn && len(s.digests) > 0 || class == System && !comesAndGoes(s) && always == "" {
-		if extra := v.inventoried(s); extra != "" {
+		if extra := c.inventory.inventoried(s); extra != "" {
 			return Extra, extra
 		}
 	}
@@ -285,4 +293,69 @@ func classify(s stray, makers *makers, wanted map[manifests.ID]bool) (Class, str
 		return class, reason
 	}
 	return Extra, "it is not in the repository"
+}
+
+// listed adds a live object to the listing. It returns nil if there is no listing. The
+// caller must hold the lock.
+func (c *classifier) listed(
+	r cluster.Resource,
+	m *metav1.PartialObjectMetadata,
+	whole *unstructured.Unstructured,
+	class Class,
+	reason string,
+) *Live {
+	if c.Listing == nil {
+		return nil
+	}
+	l := &Live{
+		ID:  manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.Namespace, Name: m.Name},
+		UID: m.UID, Deleting: m.DeletionTimestamp != nil,
+		Class: class, Reason: reason, Labels: m.Labels, Annotations: m.Annotations, Owners: m.OwnerReferences, Categories: r.Categories,
+	}
+	for _, entry := range m.ManagedFields {
+		if entry.Subresource == "status" {
+			continue
+		}
+		l.Writers = append(l.Writers, writerOf(entry))
+		if ByHand(entry.Manager) {
+			l.manualManagers = append(l.manualManagers, entry)
+		}
+	}
+	if c.wants(r) && (c.Listing.Keep == nil || c.Listing.Keep(whole)) {
+		l.Object = whole
+	}
+	c.live[l.ID] = l // a resumed list can contain objects twice
+	return l
+}
+
+// wants reports whether the listing needs all fields of a kind.
+func (c *classifier) wants(r cluster.Resource) bool {
+	return c.Listing != nil && c.Listing.Whole != nil && c.Listing.Whole(r.GroupVersionKind().GroupKind(), r.Categories)
+}
+
+// tellListing passes the sorted objects to Listing.Each.
+func (c *classifier) tellListing() {
+	if c.Listing == nil || c.Listing.Each == nil {
+		return
+	}
+	for _, id := range slices.SortedFunc(maps.Keys(c.live), manifests.ID.Compare) {
+		c.Listing.Each(*c.live[id])
+	}
+}
+
+// ownersExplain reports whether the owners of an object can have created it. Kubernetes creates no other
+// workloads, and no roles or webhooks. What the controller of a custom resource creates is unknown.
+func (c *classifier) ownersExplain(s stray, owners []metav1.OwnerReference) bool {
+	id := s.id
+	// A kubelet never runs a mirror pod: it only stands for a file on its node.
+	mirror := id.GroupKind().String() == "Pod" && s.annotations[corev1.MirrorPodAnnotationKey] != ""
+	powerful := len(guarded(id.GroupKind())) > 0 || id.Group == "admissionregistration.k8s.io" || id.Group == "apiregistration.k8s.io"
+	return slices.ContainsFunc(owners, func(o metav1.OwnerReference) bool {
+		if !powerful || mirror && o.Kind == "Node" || o.Controller != nil && *o.Controller && slices.Contains(controllers[id.Kind], o.Kind) {
+			return true
+		}
+		kind := schema.FromAPIVersionAndKind(o.APIVersion, o.Kind)
+		_, served := c.kinds.Lookup(kind)
+		return served && builtin.Lookup(kind.GroupKind()) == nil
+	})
 }

@@ -48,24 +48,32 @@ type comparison struct {
 	trouble string // reason why nothing was compared
 }
 
-func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Unstructured) (*comparison, error) {
-	o := v.objects[i]
-	r, _ := v.kinds.Lookup(o.GroupVersionKind())
+// comparer finds the differences between rendered and live objects, with dry runs where they are needed.
+type comparer struct {
+	*target
+	inventory *inventoryCheck
+	scaled    map[manifests.ID]manifests.ID
+	jq        *jqCache
+}
+
+func (m *comparer) comparison(ctx context.Context, i int, live *unstructured.Unstructured) (*comparison, error) {
+	o := m.objects[i]
+	r, _ := m.kinds.Lookup(o.GroupVersionKind())
 	c := &comparison{item: i, resource: r, object: o, desired: cluster.Desired(o.Unstructured, r), live: live,
-		ignored: ignoredIn(o, v.scaled), secret: o.ID().GroupKind() == cluster.Secret, used: uses{}}
-	c.proven = !v.Thorough && proven(c.applied(), live, o.Manager())
-	want, have, err := v.pruned(ctx, c, c.desired, c.used)
+		ignored: ignoredIn(o, m.scaled), secret: o.ID().GroupKind() == cluster.Secret, used: uses{}}
+	c.proven = !m.Thorough && proven(c.applied(), live, o.Manager())
+	want, have, err := m.pruned(ctx, c, c.desired, c.used)
 	if err != nil {
-		return c, v.unprunable(ctx, c, err)
+		return c, c.unprunable(ctx, err)
 	}
 	notManual := slices.Concat(c.ignored, ownFields(o.ID()))
-	c.added, c.whole = setByHand(want, have, live.GetManagedFields(), notManual, c.used, v.most()), v.most() > maxDifferences
+	c.added, c.whole = setByHand(want, have, live.GetManagedFields(), notManual, c.used, m.most()), m.most() > maxDifferences
 	c.found = c.added
 	if rules, ok := o.Object["rules"]; ok && o.Object["aggregationRule"] != nil && !c.sameRules(rules) {
 		c.used.add(aggregated, []string{"rules"})
 	}
 	if createdOnly(o) && (c.whole || len(c.found) == 0) {
-		d := differ{subset: true, lenient: true, ignored: c.ignored, used: c.used, most: v.most()}
+		d := differ{subset: true, lenient: true, ignored: c.ignored, used: c.used, most: m.most()}
 		d.walk(nil, want, have)
 		attribute(d.found, have, live.GetManagedFields(), o.Manager())
 		if c.whole { // changes by programs are intended for such objects
@@ -73,7 +81,7 @@ func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Uns
 		}
 		c.found = slices.Concat(c.added, d.found)
 	}
-	v.findAdditions(c, want, have)
+	m.findAdditions(c, want, have)
 	return c, nil
 }
 
@@ -92,8 +100,8 @@ func (c *comparison) applied() map[string]any {
 }
 
 // most returns the maximum number of differences to collect for one object.
-func (v *verifier) most() int {
-	if v.Listing != nil || v.AllChanges {
+func (m *comparer) most() int {
+	if m.Listing != nil || m.AllChanges {
 		return mostDifferences
 	}
 	return maxDifferences
@@ -106,8 +114,8 @@ func (c *comparison) sameRules(rules any) bool {
 
 // pruned returns both objects without the fields that rules of the repository ignore, and without the empty fields
 // that their controller rewrites.
-func (v *verifier) pruned(ctx context.Context, c *comparison, want map[string]any, used uses) (w, h map[string]any, err error) {
-	p := pruner{rules: ignoreRules(c.object), record: c.live.GetManagedFields(), jq: v.jq, used: used}
+func (m *comparer) pruned(ctx context.Context, c *comparison, want map[string]any, used uses) (w, h map[string]any, err error) {
+	p := pruner{rules: ignoreRules(c.object), record: c.live.GetManagedFields(), jq: m.jq, used: used}
 	w, h, err = p.prune(ctx, want, c.live.Object)
 	if rewrite := kinds.Of(c.object.ID().GroupKind()).RewritesEmpty; rewrite != nil && err == nil {
 		w, h = withoutRewritten(w, h, rewrite.Except)
@@ -116,7 +124,7 @@ func (v *verifier) pruned(ctx context.Context, c *comparison, want map[string]an
 }
 
 // unprunable records that the object cannot be compared with the rules of the repository.
-func (v *verifier) unprunable(ctx context.Context, c *comparison, err error) error {
+func (c *comparison) unprunable(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
@@ -132,41 +140,6 @@ func (c *comparison) settled() bool {
 // asRendered reports whether applying the object would change nothing.
 func (c *comparison) asRendered() bool { return len(c.found) == len(c.added) }
 
-func (v *verifier) record(ctx context.Context, c *comparison) {
-	if len(c.found) > 0 && !c.secret {
-		hide(c.found, v.allConfidential(ctx), c.desired, c.live.Object)
-	}
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	differs := len(c.found) > 0
-	switch {
-	case c.trouble != "":
-		f := v.finding(c.item, "it could not be compared: "+c.trouble)
-		f.Incomparable = true
-		v.report.Changed = append(v.report.Changed, f)
-		return
-	case differs && createdOnly(c.object) && v.Listing == nil:
-		v.report.Matched++
-		v.exempt(c.item, whyCreatedOnly(c.object), describe(c.found, c.secret))
-	case differs:
-		f := v.finding(c.item, describe(c.found, c.secret))
-		f.Changes = changes(c.found, c.secret)
-		v.report.Changed = append(v.report.Changed, f)
-	default:
-		v.report.Matched++
-		c.nameDropped()
-		if c.weak == "" && c.trusted {
-			c.weak = "its pod or rights have more than the repository; without an inventory, that counts as the work of the installer"
-		}
-		if c.weak != "" {
-			v.report.Weak = append(v.report.Weak, v.finding(c.item, c.weak))
-		}
-	}
-	for rule, detail := range c.used.each {
-		v.exempt(c.item, rule, detail)
-	}
-}
-
 // rounds limits how often an object is compared again because it changed between the two reads.
 // It also limits the attempts of a request.
 const rounds = 4
@@ -177,24 +150,24 @@ const rounds = 4
 // In thorough mode, the dry run uses a manager that owns nothing, which shows changed values
 // but no removed fields. If needed, a second dry run as the manager that applied the object
 // shows those.
-func (v *verifier) ask(ctx context.Context, c *comparison) error {
+func (m *comparer) ask(ctx context.Context, c *comparison) error {
 	if c.settled() {
 		return nil
 	}
 	ours := c.object.Manager()
-	if !v.Thorough {
-		return v.askAs(ctx, c, ours)
+	if !m.Thorough {
+		return m.askAs(ctx, c, ours)
 	}
-	if err := v.askAs(ctx, c, Manager); err != nil || c.trouble != "" || c.weak != "" || !c.asRendered() {
+	if err := m.askAs(ctx, c, Manager); err != nil || c.trouble != "" || c.weak != "" || !c.asRendered() {
 		return err
 	}
 	if nothingToRemove(c.applied(), c.live, ours) {
 		return nil
 	}
-	return v.askAs(ctx, c, ours)
+	return m.askAs(ctx, c, ours)
 }
 
-func (v *verifier) askAs(ctx context.Context, c *comparison, manager string) error {
+func (m *comparer) askAs(ctx context.Context, c *comparison, manager string) error {
 	body, err := json.Marshal(c.applied())
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", c.object.ID(), err)
@@ -202,24 +175,24 @@ func (v *verifier) askAs(ctx context.Context, c *comparison, manager string) err
 	w := cluster.Write{Resource: c.resource, Namespace: c.live.GetNamespace(), Name: c.live.GetName(), Body: body,
 		Manager: manager, DryRun: true, Answer: true}
 	for range rounds {
-		result, err := v.dryRun(ctx, (*cluster.Client).Apply, w)
+		result, err := m.dryRun(ctx, (*cluster.Client).Apply, w)
 		if err != nil {
-			return v.unanswered(ctx, c, err)
+			return m.unanswered(ctx, c, err)
 		}
-		if err := v.compare(ctx, c, result.Object, &differ{}); err != nil || c.asRendered() || c.trouble != "" {
+		if err := m.compare(ctx, c, result.Object, &differ{}); err != nil || c.asRendered() || c.trouble != "" {
 			return err
 		}
 		// The object may have changed between the list and the dry run.
-		fresh, err := v.client.Get(ctx, c.resource, w.Namespace, w.Name)
+		fresh, err := m.client.Get(ctx, c.resource, w.Namespace, w.Name)
 		if err != nil {
-			return v.unanswered(ctx, c, err)
+			return m.unanswered(ctx, c, err)
 		}
 		same := fresh.GetResourceVersion() == c.live.GetResourceVersion()
 		c.live = fresh
 		if same {
 			return nil
 		}
-		if err := v.compare(ctx, c, result.Object, &differ{}); err != nil || c.asRendered() || c.trouble != "" {
+		if err := m.compare(ctx, c, result.Object, &differ{}); err != nil || c.asRendered() || c.trouble != "" {
 			return err
 		}
 	}
@@ -227,13 +200,13 @@ func (v *verifier) askAs(ctx context.Context, c *comparison, manager string) err
 }
 
 // compare compares the expected with the live object, without the ignored fields.
-func (v *verifier) compare(ctx context.Context, c *comparison, should map[string]any, d *differ) error {
+func (m *comparer) compare(ctx context.Context, c *comparison, should map[string]any, d *differ) error {
 	used := uses{}
-	want, have, err := v.pruned(ctx, c, should, used)
+	want, have, err := m.pruned(ctx, c, should, used)
 	if err != nil {
-		return v.unprunable(ctx, c, err)
+		return c.unprunable(ctx, err)
 	}
-	d.ignored, d.used, d.most = c.ignored, used, v.most()
+	d.ignored, d.used, d.most = c.ignored, used, m.most()
 	d.walk(nil, want, have)
 	attribute(d.found, have, c.live.GetManagedFields(), c.object.Manager())
 	c.found = slices.Concat(c.added, d.found)
@@ -245,10 +218,10 @@ func (v *verifier) compare(ctx context.Context, c *comparison, should map[string
 type verb func(*cluster.Client, context.Context, cluster.Write) (*unstructured.Unstructured, error)
 
 // dryRun retries when the server is busy or the connection breaks.
-func (v *verifier) dryRun(ctx context.Context, send verb, w cluster.Write) (*unstructured.Unstructured, error) {
-	asker := v.asker
+func (m *comparer) dryRun(ctx context.Context, send verb, w cluster.Write) (*unstructured.Unstructured, error) {
+	asker := m.asker
 	if asker == nil {
-		asker = v.client
+		asker = m.client
 	}
 	var last error
 	for attempt := range rounds {
@@ -258,7 +231,7 @@ func (v *verifier) dryRun(ctx context.Context, send verb, w cluster.Write) (*uns
 		}
 		last = err
 		select {
-		case <-v.Clock.After(100 * time.Millisecond << (2 * attempt)):
+		case <-m.Clock.After(100 * time.Millisecond << (2 * attempt)):
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}
@@ -285,18 +258,18 @@ func temporary(err error) bool {
 }
 
 // unanswered handles a failed dry run. It never counts as a match.
-func (v *verifier) unanswered(ctx context.Context, c *comparison, err error) error {
+func (m *comparer) unanswered(ctx context.Context, c *comparison, err error) error {
 	var status apierrors.APIStatus
 	if ctx.Err() != nil || !errors.As(err, &status) {
 		return fmt.Errorf("compare %s: %w", c.object.ID(), err)
 	}
-	message := cluster.Explain(err, c.resource.GroupVersionKind().GroupKind(), v.Confidential)
+	message := cluster.Explain(err, c.resource.GroupVersionKind().GroupKind(), m.Confidential)
 	if !refusesDryRun(status.Status().Message, int(status.Status().Code)) {
 		c.trouble = message
 		return nil
 	}
 	c.weak = "only its rendered fields were compared: " + message
-	return v.compare(ctx, c, c.desired, &differ{subset: true, lenient: true})
+	return m.compare(ctx, c, c.desired, &differ{subset: true, lenient: true})
 }
 
 // refusesDryRun reports whether the server can never answer a dry run for this object. This

@@ -3,7 +3,6 @@ package verify
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -107,23 +106,4 @@ func ignoreRules(o manifests.Object) []manifests.IgnoredFields {
 		}
 	}
 	return rules
-}
-
-// skip records an object that does not need to exist.
-func (v *verifier) skip(i int, rule, detail string) {
-	v.report.Skipped++
-	v.exempt(i, rule, detail)
-}
-
-// exempt records the use of a rule. The caller must hold the lock.
-func (v *verifier) exempt(i int, rule, detail string) {
-	f := v.finding(i, detail)
-	f.Rule = rule
-	v.report.Exempt = append(v.report.Exempt, f)
-}
-
-// generated reports whether a live object was created from a rendered one with a generateName.
-func (v *verifier) generated(id manifests.ID, prefix string) bool {
-	return prefix != "" && strings.HasPrefix(id.Name, prefix) &&
-		v.prefixes[manifests.ID{Group: id.Group, Kind: id.Kind, Namespace: id.Namespace, Name: prefix}]
 }

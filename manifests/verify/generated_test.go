@@ -13,7 +13,7 @@ import (
 func TestGeneratedNames(t *testing.T) {
 	u := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "batch/v1", "kind": "Job", "metadata": map[string]any{"generateName": "migrate-", "namespace": "shop"}}}
-	v := newVerifier([]manifests.Object{{Unstructured: u}}, Options{}, nil)
+	v := newTarget([]manifests.Object{{Unstructured: u}}, Options{}, nil)
 	if err := v.indexAll(); err != nil {
 		t.Fatal(err)
 	}

@@ -14,11 +14,11 @@ var errInternal = errors.New("internal error in Refloat; please report it")
 
 // spawn starts all goroutines of this package. It converts a panic into an error, so that only
 // this verification ends and not the process. The error message contains no data of objects.
-func (v *verifier) spawn(group *errgroup.Group, do func() error) {
+func (t *target) spawn(group *errgroup.Group, do func() error) {
 	group.Go(func() (err error) {
 		defer func() {
 			if p := recover(); p != nil {
-				err = v.fault(p)
+				err = t.fault(p)
 			}
 		}()
 		return do()
@@ -26,8 +26,8 @@ func (v *verifier) spawn(group *errgroup.Group, do func() error) {
 }
 
 // fault logs a recovered panic and returns it as an error.
-func (v *verifier) fault(p any) error {
+func (t *target) fault(p any) error {
 	what := defect.Words(p)
-	v.Log.Info(errInternal.Error(), "error", what, "stack", string(debug.Stack()))
+	t.Log.Info(errInternal.Error(), "error", what, "stack", string(debug.Stack()))
 	return fmt.Errorf("%w: %s", errInternal, what)
 }

@@ -10,7 +10,7 @@ import (
 // TestPanicFailsOnlyTheVerification checks that a panic becomes an error without data of the
 // object.
 func TestPanicFailsOnlyTheVerification(t *testing.T) {
-	v := &verifier{}
+	v := &target{}
 	group, ctx := errgroup.WithContext(t.Context())
 	var none map[string]any
 	v.spawn(group, func() error {

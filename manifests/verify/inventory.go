@@ -7,14 +7,13 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"sync"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // Inventory is what Kubernetes and the provider had put into a cluster when it was new. The writer
@@ -37,20 +36,39 @@ const (
 	Altered = "it is not in the repository, and its pods or rights were changed after the cluster was built"
 )
 
-// openInventory finds out whether Options.Inventory applies to the cluster.
-func (v *verifier) openInventory(ctx context.Context) (err error) {
-	now := &v.report.Inventory
-	if now.Version, err = v.client.Version(ctx); err != nil {
+// inventoryCheck takes the inventory of a cluster, and compares it with that of the new cluster.
+type inventoryCheck struct {
+	// earlier is nil unless Options.Inventory applies to the cluster.
+	earlier  *Inventory
+	expected map[manifests.ID]bool
+
+	mu  sync.Mutex
+	now Inventory
+}
+
+func newInventoryCheck(expected []manifests.ID) *inventoryCheck {
+	c := &inventoryCheck{expected: map[manifests.ID]bool{}, now: Inventory{Objects: map[string][]string{}}}
+	for _, id := range expected {
+		c.expected[id] = true
+	}
+	return c
+}
+
+// open finds out whether Options.Inventory applies to the cluster.
+func (c *inventoryCheck) open(ctx context.Context, t *target) (err error) {
+	now := &c.now
+	if now.Version, err = t.client.Version(ctx); err != nil {
 		return err
 	}
 	namespaces := cluster.Resource{GroupVersionResource: schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}, Kind: "Namespace"}
-	system, err := v.client.Get(ctx, namespaces, "", metav1.NamespaceSystem)
+	system, err := t.client.Get(ctx, namespaces, "", metav1.NamespaceSystem)
 	if err != nil {
 		return fmt.Errorf("read namespace kube-system: %w", err)
 	}
 	now.ClusterID = string(system.GetUID())
-	v.report.ClusterID = now.ClusterID
-	v.report.ByInventory = v.Inventory != nil && v.Inventory.ClusterID == now.ClusterID && v.Inventory.Version == now.Version
+	if t.Inventory != nil && t.Inventory.ClusterID == now.ClusterID && t.Inventory.Version == now.Version {
+		c.earlier = t.Inventory
+	}
 	return nil
 }
 
@@ -99,14 +117,14 @@ func digests(leaves []leaf) []string {
 }
 
 // inventoried applies the inventory to an object that is explained only by what it says about itself.
-// It returns the reason if the object is extra. The caller must hold the lock.
-func (v *verifier) inventoried(s stray) (extra string) {
-	v.report.Inventory.Objects[s.id.String()] = s.digests
-	if !v.report.ByInventory {
+// It returns the reason if the object is extra. It runs after all comparisons, so it needs no lock.
+func (c *inventoryCheck) inventoried(s stray) (extra string) {
+	c.now.Objects[s.id.String()] = s.digests
+	if c.earlier == nil {
 		return ""
 	}
-	switch recorded, found := v.Inventory.Objects[s.id.String()]; {
-	case !found && v.expected[s.id]: // an add-on may come late
+	switch recorded, found := c.earlier.Objects[s.id.String()]; {
+	case !found && c.expected[s.id]: // an add-on may come late
 	case !found:
 		return NotInInventory
 	case !slices.Equal(recorded, s.digests):
@@ -117,20 +135,20 @@ func (v *verifier) inventoried(s stray) (extra string) {
 
 // installed reports whether a rendered object may have come with the cluster. Repositories patch or
 // replace such objects, for example CoreDNS.
-func (v *verifier) installed(id manifests.ID) bool {
-	return id.Namespace == metav1.NamespaceSystem || v.expected[id] || builtInRoleName(id)
+func (c *inventoryCheck) installed(id manifests.ID) bool {
+	return id.Namespace == metav1.NamespaceSystem || c.expected[id] || builtInRoleName(id)
 }
 
 // withoutInstalled removes the additions that a rendered object had when the cluster was new.
-func (v *verifier) withoutInstalled(id manifests.ID, live map[string]any, additions []difference) []difference {
+func (c *inventoryCheck) withoutInstalled(id manifests.ID, live map[string]any, additions []difference) []difference {
 	leaves := leavesOf(id.GroupKind(), live)
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	v.report.Inventory.Objects[id.String()] = digests(leaves)
-	if !v.report.ByInventory {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.now.Objects[id.String()] = digests(leaves)
+	if c.earlier == nil {
 		return nil
 	}
-	later := slices.DeleteFunc(leaves, func(l leaf) bool { return slices.Contains(v.Inventory.Objects[id.String()], l.digest) })
+	later := slices.DeleteFunc(leaves, func(l leaf) bool { return slices.Contains(c.earlier.Objects[id.String()], l.digest) })
 	return slices.DeleteFunc(additions, func(d difference) bool {
 		return !slices.ContainsFunc(later, func(l leaf) bool { return d.overlaps(difference{path: l.path}) })
 	})
@@ -148,21 +166,4 @@ func comesAndGoes(s stray) bool {
 // controllers has the kinds with pods that Kubernetes creates for other objects, and the kinds of those.
 var controllers = map[string][]string{
 	"Pod": {"ReplicaSet", "ReplicationController", "DaemonSet", "StatefulSet", "Job"}, "ReplicaSet": {"Deployment"}, "Job": {"CronJob"},
-}
-
-// ownersExplain reports whether the owners of an object can have created it. Kubernetes creates no other
-// workloads, and no roles or webhooks. What the controller of a custom resource creates is unknown.
-func (v *verifier) ownersExplain(s stray, owners []metav1.OwnerReference) bool {
-	id := s.id
-	// A kubelet never runs a mirror pod: it only stands for a file on its node.
-	mirror := id.GroupKind().String() == "Pod" && s.annotations[corev1.MirrorPodAnnotationKey] != ""
-	powerful := len(guarded(id.GroupKind())) > 0 || id.Group == "admissionregistration.k8s.io" || id.Group == "apiregistration.k8s.io"
-	return slices.ContainsFunc(owners, func(o metav1.OwnerReference) bool {
-		if !powerful || mirror && o.Kind == "Node" || o.Controller != nil && *o.Controller && slices.Contains(controllers[id.Kind], o.Kind) {
-			return true
-		}
-		kind := schema.FromAPIVersionAndKind(o.APIVersion, o.Kind)
-		_, served := v.kinds.Lookup(kind)
-		return served && builtin.Lookup(kind.GroupKind()) == nil
-	})
 }

@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -127,65 +126,17 @@ func writerOf(m metav1.ManagedFieldsEntry) Writer {
 	return w
 }
 
-// listed adds a live object to the listing. It returns nil if there is no listing. The
-// caller must hold the lock.
-func (v *verifier) listed(
-	r cluster.Resource,
-	m *metav1.PartialObjectMetadata,
-	whole *unstructured.Unstructured,
-	class Class,
-	reason string,
-) *Live {
-	if v.Listing == nil {
-		return nil
-	}
-	l := &Live{
-		ID:  manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.Namespace, Name: m.Name},
-		UID: m.UID, Deleting: m.DeletionTimestamp != nil,
-		Class: class, Reason: reason, Labels: m.Labels, Annotations: m.Annotations, Owners: m.OwnerReferences, Categories: r.Categories,
-	}
-	for _, entry := range m.ManagedFields {
-		if entry.Subresource == "status" {
-			continue
-		}
-		l.Writers = append(l.Writers, writerOf(entry))
-		if ByHand(entry.Manager) {
-			l.manualManagers = append(l.manualManagers, entry)
-		}
-	}
-	if v.wants(r) && (v.Listing.Keep == nil || v.Listing.Keep(whole)) {
-		l.Object = whole
-	}
-	v.live[l.ID] = l // a resumed list can contain objects twice
-	return l
-}
-
-// wants reports whether the listing needs all fields of a kind.
-func (v *verifier) wants(r cluster.Resource) bool {
-	return v.Listing != nil && v.Listing.Whole != nil && v.Listing.Whole(r.GroupVersionKind().GroupKind(), r.Categories)
-}
-
-// tellListing passes the sorted objects to Listing.Each.
-func (v *verifier) tellListing() {
-	if v.Listing == nil || v.Listing.Each == nil {
-		return
-	}
-	for _, id := range slices.SortedFunc(maps.Keys(v.live), manifests.ID.Compare) {
-		v.Listing.Each(*v.live[id])
-	}
-}
-
 // Classify classifies live objects that the caller has read. It does not compare rendered
 // objects, and uses only Expected, Makers and Listing of the options.
 func Classify(live []*unstructured.Unstructured, objects []manifests.Object, o Options) {
-	v := newVerifier(objects, o, nil)
+	c := newClassifier(newTarget(objects, o, nil))
 	for i, object := range objects {
-		v.index[object.ID()] = i
+		c.index[object.ID()] = i
 	}
 	for _, u := range live {
 		gvk := u.GroupVersionKind()
-		v.stray(cluster.Resource{GroupVersionResource: gvk.GroupVersion().WithResource(""), Kind: gvk.Kind}, metadataOf(u), u)
+		c.stray(cluster.Resource{GroupVersionResource: gvk.GroupVersion().WithResource(""), Kind: gvk.Kind}, metadataOf(u), u)
 	}
-	v.sortOut()
-	v.tellListing()
+	c.sortOut()
+	c.tellListing()
 }

@@ -33,8 +33,8 @@ func setByTriggers(o manifests.Object) ignores {
 }
 
 // ofProject reports whether an object is the Namespace of a rendered Project.
-func (v *verifier) ofProject(id manifests.ID) bool {
-	_, rendered := v.rendered(manifests.NewID(openshift.Project, "", id.Name))
+func (c *classifier) ofProject(id manifests.ID) bool {
+	_, rendered := c.rendered(manifests.NewID(openshift.Project, "", id.Name))
 	return rendered && id.GroupKind().String() == "Namespace"
 }
 
@@ -98,14 +98,14 @@ func operatorsIn(labels map[string]string) (ids []manifests.ID) {
 
 // addSubscribed adds the Operators that have a Subscription to known. An operator keeps running
 // after its Subscription is deleted, but a rebuild does not install it.
-func (v *verifier) addSubscribed(known map[manifests.ID]bool) {
-	for _, o := range v.objects {
+func (c *classifier) addSubscribed(known map[manifests.ID]bool) {
+	for _, o := range c.objects {
 		if o.ID().GroupKind() == openshift.Subscription {
 			name := nested.String(o.Object, "spec", "name") + "." + o.GetNamespace()
 			known[operatorID(strings.TrimRight(name[:min(len(name), validation.LabelValueMaxLength)], "-._"))] = true
 		}
 	}
-	for _, s := range v.strays {
+	for _, s := range c.strays {
 		if s.id.GroupKind() == openshift.Subscription {
 			for _, id := range operatorsIn(s.labels) {
 				known[id] = true

@@ -63,7 +63,7 @@ func TestDiff(t *testing.T) {
 func TestConfidentialValues(t *testing.T) {
 	known := &redact.Texts{}
 	known.Add("hunter2")
-	v := &verifier{secrets: known, objects: []manifests.Object{testenv.ConfigMap("a", "b", "c")}}
+	v := &recorder{secrets: known, target: &target{objects: []manifests.Object{testenv.ConfigMap("a", "b", "c")}}}
 	v.readSecrets.Do(func() {})
 	c := &comparison{object: v.objects[0], live: v.objects[0].Unstructured, found: diff(parse(t, `{"url":"is hunter2","n":1}`), parse(t, `{"url":"is hunter3","n":2}`), nil)}
 	v.record(t.Context(), c)
@@ -82,7 +82,7 @@ func TestRestoreMayChangeOrBeGone(t *testing.T) {
 		t.Errorf("a missing Restore has the rule %q", rule)
 	}
 
-	v := newVerifier([]manifests.Object{restore}, Options{}, nil)
+	v := newVerifier([]manifests.Object{restore}, Options{}, nil).recorder
 	v.readSecrets.Do(func() {})
 	c := &comparison{object: restore, live: live, found: diff(rendered, live.Object, nil)}
 	v.record(t.Context(), c)

@@ -63,8 +63,8 @@ func TestAwaitStable(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			start := time.Date(2026, 3, 1, 10, 0, 0, 0, time.UTC)
 			c := &scriptedClock{now: start, script: tc.script}
-			v := newVerifier([]manifests.Object{object}, Options{Clock: c, StableFor: 30 * time.Second}, nil)
-			found, err := v.awaitStable(t.Context(), newStabilityCheck(30*time.Second, []string{"pods/v1"}), events)
+			v := &stabilityWatch{target: newTarget([]manifests.Object{object}, Options{Clock: c, StableFor: 30 * time.Second}, nil), events: events}
+			found, err := v.awaitStable(t.Context(), newStabilityCheck(30*time.Second, []string{"pods/v1"}))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/text"
@@ -35,11 +37,19 @@ type watchEvent struct {
 	message string
 }
 
+// stabilityWatch watches whether the rendered objects stay healthy.
+type stabilityWatch struct {
+	*target
+	events chan watchEvent
+	// observing keeps a watch from reporting an older health of an object after another watch.
+	observing sync.Mutex
+}
+
 // settle waits until all rendered objects have been healthy for StableFor. It watches all kinds
 // whose health can change. If the time limit is reached, it returns findings about the objects
 // that became unhealthy.
-func (v *verifier) settle(ctx context.Context) ([]Finding, error) {
-	watched := v.watchable()
+func (s *stabilityWatch) settle(ctx context.Context) ([]Finding, error) {
+	watched := s.watchable()
 	sources := make([]string, 0, len(watched))
 	for _, r := range watched {
 		sources = append(sources, r.String())
@@ -50,19 +60,18 @@ func (v *verifier) settle(ctx context.Context) ([]Finding, error) {
 		cancel()
 		_ = group.Wait() // the errors are caused by the canceled context
 	}()
-	events := make(chan watchEvent)
 	for _, r := range watched {
-		v.spawn(group, func() error { return v.look(inner, r, events) })
+		s.spawn(group, func() error { return s.look(inner, r) })
 	}
-	return v.awaitStable(inner, newStabilityCheck(v.StableFor, sources), events)
+	return s.awaitStable(inner, newStabilityCheck(s.StableFor, sources))
 }
 
-func (v *verifier) awaitStable(ctx context.Context, w *stabilityCheck, events <-chan watchEvent) ([]Finding, error) {
-	started := v.Clock.Now()
-	until := started.Add(stabilityTimeout(v.StableFor))
+func (s *stabilityWatch) awaitStable(ctx context.Context, w *stabilityCheck) ([]Finding, error) {
+	started := s.Clock.Now()
+	until := started.Add(stabilityTimeout(s.StableFor))
 	w.begin(started)
 	for {
-		now := v.Clock.Now()
+		now := s.Clock.Now()
 		next := until.Sub(now)
 		if left, running := w.left(now); running {
 			if left <= 0 {
@@ -71,16 +80,16 @@ func (v *verifier) awaitStable(ctx context.Context, w *stabilityCheck, events <-
 			next = min(next, left)
 		}
 		if next <= 0 {
-			return v.unstable(w), nil
+			return s.unstable(w), nil
 		}
-		v.tellWait(w, started, until)
-		timer := v.Clock.NewTimer(next)
+		s.tellWait(w, started, until)
+		timer := s.Clock.NewTimer(next)
 		select {
-		case e := <-events:
+		case e := <-s.events:
 			if e.item < 0 {
-				w.observed(e.source, e.whole, v.Clock.Now())
+				w.observed(e.source, e.whole, s.Clock.Now())
 			} else {
-				w.sick(e.item, e.message, v.Clock.Now())
+				w.sick(e.item, e.message, s.Clock.Now())
 			}
 		case <-timer.C():
 		case <-ctx.Done():
@@ -91,52 +100,52 @@ func (v *verifier) awaitStable(ctx context.Context, w *stabilityCheck, events <-
 	}
 }
 
-func (v *verifier) tellWait(w *stabilityCheck, started, until time.Time) {
-	if v.Tell == nil {
+func (s *stabilityWatch) tellWait(w *stabilityCheck, started, until time.Time) {
+	if s.Tell == nil {
 		return
 	}
-	what := fmt.Sprintf("%d objects to stay healthy for %s", len(v.objects)-v.report.Skipped, text.Duration(v.StableFor))
+	what := fmt.Sprintf("%d objects to stay healthy for %s", len(s.objects)-len(s.unsought), text.Duration(s.StableFor))
 	since := w.since
 	for _, item := range w.culprits() {
 		if message, ill := w.ill[item]; ill {
-			what += fmt.Sprintf("; %s is not: %s", v.objects[item].ID(), message)
+			what += fmt.Sprintf("; %s is not: %s", s.objects[item].ID(), message)
 			break
 		}
 	}
 	if since.IsZero() {
 		since = started
 	}
-	v.Tell(Wait{For: what, Since: since, Until: until})
+	s.Tell(Wait{For: what, Since: since, Until: until})
 }
 
 // unstable returns findings about the objects that became unhealthy.
-func (v *verifier) unstable(w *stabilityCheck) []Finding {
+func (s *stabilityWatch) unstable(w *stabilityCheck) []Finding {
 	var out []Finding
 	for _, item := range w.culprits() {
 		if len(out) == maxDifferences {
 			break
 		}
-		out = append(out, v.finding(item, w.says(item)))
+		out = append(out, s.finding(item, w.says(item)))
 	}
 	if len(out) == 0 {
-		out = append(out, v.finding(0, fmt.Sprintf("cannot watch whether the objects stay healthy for %s", text.Duration(v.StableFor))))
+		out = append(out, s.finding(0, fmt.Sprintf("cannot watch whether the objects stay healthy for %s", text.Duration(s.StableFor))))
 	}
 	return out
 }
 
 // watchable returns the resources of rendered objects whose health can change. The final
 // comparison checks whether the others still exist.
-func (v *verifier) watchable() []cluster.Resource {
+func (s *stabilityWatch) watchable() []cluster.Resource {
 	var out []cluster.Resource
 	added := map[string]bool{}
-	for _, o := range v.objects {
-		r, ok := v.kinds.Lookup(o.GroupVersionKind())
-		if rule, _ := unsought(o); rule != "" || !ok || !r.Listable || !r.Watchable || added[r.String()] || !v.canFall(o, r) {
+	for _, o := range s.objects {
+		r, ok := s.kinds.Lookup(o.GroupVersionKind())
+		if rule, _ := unsought(o); rule != "" || !ok || !r.Listable || !r.Watchable || added[r.String()] || !s.canFall(o, r) {
 			continue
 		}
 		added[r.String()] = true
 		out = append(out, r)
-		if leader, follows := v.leaderResource(o); follows && !added[leader.String()] {
+		if leader, follows := s.leaderResource(o); follows && !added[leader.String()] {
 			added[leader.String()] = true
 			out = append(out, leader)
 		}
@@ -145,12 +154,12 @@ func (v *verifier) watchable() []cluster.Resource {
 }
 
 // canFall reports whether an existing object can be unhealthy.
-func (v *verifier) canFall(o manifests.Object, r cluster.Resource) bool {
+func (s *stabilityWatch) canFall(o manifests.Object, r cluster.Resource) bool {
 	ownKind := builtin.Lookup(r.GroupVersionKind().GroupKind()) == nil
-	if ownKind && r.StatusSubresource && !v.Simulated {
+	if ownKind && r.StatusSubresource && !s.Simulated {
 		return true
 	}
-	switch v.assessment(o, &unstructured.Unstructured{Object: cluster.Desired(o.Unstructured, r)}).Status {
+	switch s.assessment(o, &unstructured.Unstructured{Object: cluster.Desired(o.Unstructured, r)}).Status {
 	case health.Healthy:
 		return false
 	case health.NotProvable:
@@ -161,19 +170,19 @@ func (v *verifier) canFall(o manifests.Object, r cluster.Resource) bool {
 
 // look lists and watches a resource until ctx ends. When the watch ends, it starts again with a
 // list.
-func (v *verifier) look(ctx context.Context, r cluster.Resource, events chan<- watchEvent) error {
+func (s *stabilityWatch) look(ctx context.Context, r cluster.Resource) error {
 	for failures := 0; ctx.Err() == nil; failures++ {
-		version, err := v.client.List(ctx, r, func(u *unstructured.Unstructured) error {
-			return v.observe(ctx, events, u, false)
+		version, err := s.client.List(ctx, r, func(u *unstructured.Unstructured) error {
+			return s.observe(ctx, u, false)
 		})
 		if err == nil {
-			err = tell(ctx, events, watchEvent{source: r.String(), whole: true, item: -1})
+			err = s.tell(ctx, watchEvent{source: r.String(), whole: true, item: -1})
 		}
 		if err == nil {
 			failures = 0
-			err = v.client.Follow(ctx, r, version, func(u *unstructured.Unstructured, deleted bool) error {
-				return v.observe(ctx, events, u, deleted)
-			}, v.fault)
+			err = s.client.Follow(ctx, r, version, func(u *unstructured.Unstructured, deleted bool) error {
+				return s.observe(ctx, u, deleted)
+			}, s.fault)
 		}
 		if ctx.Err() != nil {
 			return ctx.Err()
@@ -181,12 +190,12 @@ func (v *verifier) look(ctx context.Context, r cluster.Resource, events chan<- w
 		if errors.Is(err, errInternal) {
 			return err
 		}
-		v.Log.V(1).Info("a watch ended; restarting it", "resource", r.String(), "error", fmt.Sprint(err))
-		if err := tell(ctx, events, watchEvent{source: r.String(), item: -1}); err != nil {
+		s.Log.V(1).Info("a watch ended; restarting it", "resource", r.String(), "error", fmt.Sprint(err))
+		if err := s.tell(ctx, watchEvent{source: r.String(), item: -1}); err != nil {
 			return err
 		}
 		select {
-		case <-v.Clock.After(100 * time.Millisecond << min(failures, 7)):
+		case <-s.Clock.After(100 * time.Millisecond << min(failures, 7)):
 		case <-ctx.Done():
 		}
 	}
@@ -194,28 +203,27 @@ func (v *verifier) look(ctx context.Context, r cluster.Resource, events chan<- w
 }
 
 // observe reports the health of a live object, and of the objects that follow it.
-func (v *verifier) observe(ctx context.Context, events chan<- watchEvent, u *unstructured.Unstructured, deleted bool) error {
-	if err := v.observeFollowers(ctx, events, u, deleted); err != nil {
+func (s *stabilityWatch) observe(ctx context.Context, u *unstructured.Unstructured, deleted bool) error {
+	if err := s.observeFollowers(ctx, u, deleted); err != nil {
 		return err
 	}
-	v.observing.Lock()
-	defer v.observing.Unlock()
-	return v.observeRendered(ctx, events, u, deleted)
+	s.observing.Lock()
+	defer s.observing.Unlock()
+	return s.observeRendered(ctx, u, deleted)
 }
 
 // observeRendered reports the health of a live object if it was rendered and its health is not ignored.
-func (v *verifier) observeRendered(
+func (s *stabilityWatch) observeRendered(
 	ctx context.Context,
-	events chan<- watchEvent,
 	u *unstructured.Unstructured,
 	deleted bool,
 	changed ...health.Leader,
 ) error {
-	i, ours := v.index[manifests.IDOf(u)]
+	i, ours := s.index[manifests.IDOf(u)]
 	if !ours {
 		return nil
 	}
-	o := v.objects[i]
+	o := s.objects[i]
 	if rule, _ := unsought(o); rule != "" || excused(o) != "" {
 		return nil
 	}
@@ -224,19 +232,59 @@ func (v *verifier) observeRendered(
 		if rule, _ := mayBeGone(o); rule == "" {
 			message = "it was deleted"
 		}
-	} else if a, err := v.healthOf(ctx, i, u, changed...); err != nil {
+	} else if a, err := s.healthOf(ctx, i, u, changed...); err != nil {
 		return err
 	} else if !a.Status.Settled() {
 		message = string(a.Status) + ": " + a.Message
 	}
-	return tell(ctx, events, watchEvent{item: i, message: message})
+	return s.tell(ctx, watchEvent{item: i, message: message})
 }
 
-func tell(ctx context.Context, events chan<- watchEvent, e watchEvent) error {
+func (s *stabilityWatch) tell(ctx context.Context, e watchEvent) error {
 	select {
-	case events <- e:
+	case s.events <- e:
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+}
+
+// observeFollowers reports the health of the objects that follow an object. They do not change
+// when it does. It uses the state in the event, so that it also notices a short failure.
+func (s *stabilityWatch) observeFollowers(ctx context.Context, u *unstructured.Unstructured, deleted bool) error {
+	leader, ok := health.LeaderOf(u, health.Environment{Simulated: s.Simulated})
+	if !ok {
+		return nil
+	}
+	changed := []health.Leader{leader}
+	if deleted {
+		changed = nil
+	}
+	for _, o := range s.objects {
+		gvk, _ := health.LeaderKind(o.ID().GroupKind())
+		if gvk.GroupKind() != leader.ID.GroupKind() || leader.ID.Namespace != "" && leader.ID.Namespace != o.GetNamespace() {
+			continue
+		}
+		if err := s.observeAgain(ctx, o, changed); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *stabilityWatch) observeAgain(ctx context.Context, o manifests.Object, changed []health.Leader) error {
+	r, served := s.kinds.Lookup(o.GroupVersionKind())
+	if !served {
+		return nil
+	}
+	s.observing.Lock()
+	defer s.observing.Unlock()
+	live, err := s.client.Get(ctx, r, o.GetNamespace(), o.GetName())
+	switch {
+	case apierrors.IsNotFound(err): // its own watch reports that
+		return nil
+	case err != nil:
+		return fmt.Errorf("read %s: %w", o.ID(), err)
+	}
+	return s.observeRendered(ctx, live, false, changed...)
 }

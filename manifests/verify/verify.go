@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -195,11 +194,11 @@ func Verify(ctx context.Context, objects []manifests.Object, o Options) (*Report
 
 	// Wait until the objects have stayed healthy, and compare them again. Objects that became
 	// unhealthy are reported as unhealthy, even if they have recovered.
-	v := newVerifier(objects, o, client)
-	if err := v.prepare(klog.NewContext(ctx, o.Log.V(1))); err != nil {
+	watch := &stabilityWatch{target: newTarget(objects, o, client), events: make(chan watchEvent)}
+	if err := watch.prepare(klog.NewContext(ctx, o.Log.V(1))); err != nil {
 		return nil, fmt.Errorf("verify the cluster: %w", err)
 	}
-	unstable, err := v.settle(ctx)
+	unstable, err := watch.settle(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("wait until the cluster is stable: %w", err)
 	}
@@ -219,16 +218,8 @@ func verifyOnce(ctx context.Context, v *verifier) (*Report, error) {
 	if err := v.run(klog.NewContext(ctx, v.Log.V(1))); err != nil {
 		return nil, fmt.Errorf("verify the cluster: %w", err)
 	}
-	return v.finish(), nil
+	return v.recorder.finish(), nil
 }
 
 // dryRunsAtOnce saturates a control plane with 2 cores.
 const dryRunsAtOnce = 16
-
-func (v *verifier) finish() *Report {
-	for _, list := range [][]Finding{v.report.Missing, v.report.Changed, v.report.Extra,
-		v.report.Unhealthy, v.report.NotProvable, v.report.NotReported, v.report.Weak, v.report.Exempt} {
-		slices.SortStableFunc(list, func(a, b Finding) int { return a.ID.Compare(b.ID) })
-	}
-	return &v.report
-}

@@ -8,22 +8,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
-// makers returns Result.Makers. A definition for another cluster is not among them, because that may be this
-// cluster under a name that only the tool knows.
-func (d *driver) makers() map[manifests.ID]manifests.Maker {
-	all := map[manifests.ID]manifests.Maker{}
-	for id, a := range d.attempt {
-		switch {
-		case id.GroupKind() == fluxInstance: // only its operator renders the controllers of Flux
-		case a.declared != nil && len(a.declared.leftOut) == 0:
-			all[id] = manifests.Expanded
-		case a.skipped != nil && suspended(d.state.objects[id].object):
-			all[id] = manifests.Suspended
-		}
-	}
-	return all
-}
-
 // suspended reports whether an object has the fields that suspend its kind.
 func suspended(o manifests.Object) bool {
 	fields := kinds.Of(o.ID().GroupKind()).Suspend

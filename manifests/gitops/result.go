@@ -1,0 +1,274 @@
+package gitops
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/apply/validity"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/render"
+)
+
+// result combines the objects of all units.
+func (d *driver) result(ctx context.Context, rendered *render.Result, charts []ChartPin, cluster clusterKinds) (*Result, error) {
+	cluster.lift(rendered, d.attempt)
+	skipped, err := d.outcome(cluster)
+	if err = cmp.Or(err, d.handedOver(rendered)); err != nil {
+		return nil, err
+	}
+	unfinished := len(d.faults) > 0 // later faults hide no objects
+	plan := &planner{problems: d.problems, attempt: d.attempt, state: d.state, turns: d.turns}
+	units, err := plan.units(d.paths, rendered.Objects, d.argo)
+	if err != nil {
+		return nil, err
+	}
+	m := &merger{d.problems, cluster, d.tools, units, d.options.PathNamespaces}
+	objects, err := m.merged(rendered.Objects)
+	if err != nil {
+		return nil, err
+	}
+	objects = m.withManagedNamespaces(ctx, objects)
+	if err := d.decrypted(objects); err != nil {
+		return nil, err
+	}
+	if d.options.Mode != Lint {
+		objects = m.applicable(objects, d.attempt)
+	}
+	if err := d.valid(objects); err != nil {
+		return nil, err
+	}
+	r := &Result{
+		Objects:    objects,
+		Skipped:    skipped,
+		Digest:     rendered.Digest,
+		Charts:     charts,
+		Faults:     d.faults,
+		Unfinished: unfinished,
+		Empty:      d.empty(),
+	}
+	r.Makers = d.attempt.makers(d.state)
+	confine(units, r.Objects)
+	m.bootstrapped(r.Objects)
+	for _, p := range units {
+		r.Units = append(r.Units, p.Unit)
+	}
+	d.collectWarnings()
+	r.Follows = append(r.Follows, d.attempt.followedFlux(d.state)...)
+	if len(r.Objects) == 0 && !d.options.Unapplied && !slices.ContainsFunc(rendered.Warnings, manifests.Warning.Unchecked) {
+		return nil, d.nothing(skipped)
+	}
+	special := func(o manifests.Object) bool { return o.Rules != nil }
+	if len(units) > len(d.paths) || len(r.Objects) != len(rendered.Objects) || r.Digest == "" || slices.ContainsFunc(r.Objects, special) {
+		if r.Digest, err = digest(r); err != nil {
+			return nil, err
+		}
+	}
+	r.Warnings = manifests.SortedWarnings(d.warnings)
+	return r, nil
+}
+
+// valid returns an error for invalid rules, and for objects that an API server would refuse.
+func (d *driver) valid(objects []manifests.Object) error {
+	faults := append(invalidRules(objects), validity.Check(manifests.Optional(objects, d.options.Optional), d.options.Helm.KubeVersion)...)
+	if !d.options.Unapplied {
+		return d.tolerated(faults)
+	}
+	for _, fault := range faults {
+		d.warn("a run would fail: " + fault.Error())
+	}
+	return nil
+}
+
+// collectWarnings adds the warnings of all definitions and tools.
+func (d *driver) collectWarnings() {
+	for _, a := range d.attempt {
+		if a.declared != nil {
+			d.warnings = append(d.warnings, a.declared.Warnings...)
+		}
+	}
+	for _, t := range d.tools {
+		d.warn(t.warnings()...)
+	}
+	if d.options.Mode != Lint { // lint has a rule for them
+		d.warn(d.state.unread()...)
+	}
+}
+
+// nothing returns the error for manifests that leave no object to apply.
+func (d *driver) nothing(skipped []Skipped) error {
+	message := "all objects in it are for a tool that the manifests do not install"
+	if len(skipped) > 0 {
+		message = skipped[0].Reason
+	}
+	if warned := manifests.Lines(manifests.SortedWarnings(d.warnings)); len(warned) > 0 { // they explain why definitions declare nothing
+		message += "; " + strings.Join(warned[:min(len(warned), shownErrors)], "; ")
+	}
+	return fmt.Errorf("path %q has no objects to apply: %s", d.paths[0].Name, message)
+}
+
+// decrypted returns an error for objects that are still encrypted. Callers without keys get one only
+// for values that no key would decrypt.
+func (d *driver) decrypted(objects []manifests.Object) error {
+	if d.options.Mode == Sandbox { // for the objects of Kustomizations that leave the keys to their controller
+		for _, o := range objects {
+			_, _ = placeholders{}.Object(o.Unstructured)
+		}
+	}
+	if d.options.Mode.keyless() {
+		return d.tolerated(undecryptable(objects))
+	}
+	d.warn(encryptedFiles(objects)...)
+	return withKeysOf(d.options.BootstrapSecrets).opened(objects)
+}
+
+// digest covers the objects and the units and rules for applying them.
+func digest(r *Result) (string, error) {
+	sum := sha256.New()
+	encoder := json.NewEncoder(sum)
+	units := make([]manifests.Unit, len(r.Units))
+	for i, u := range r.Units {
+		u.Origin = manifests.Origin{} // the location is not part of the content
+		units[i] = u
+	}
+	if err := encoder.Encode(units); err != nil {
+		return "", err
+	}
+	for _, o := range r.Objects {
+		if err := encoder.Encode([]any{o.Origin.Unit, steady(o), unplaced(o.Rules)}); err != nil {
+			return "", fmt.Errorf("%s: %s cannot be written as JSON: %w", o.Origin, o.ID(), err)
+		}
+	}
+	for _, c := range r.Charts {
+		if err := encoder.Encode(c); err != nil {
+			return "", err
+		}
+	}
+	return hex.EncodeToString(sum.Sum(nil)), nil
+}
+
+// unplaced returns rules without the locations where they are written.
+func unplaced(r *manifests.Rules) *manifests.Rules {
+	if r == nil {
+		return nil
+	}
+	c := *r
+	if c.Health != nil {
+		h := *c.Health
+		h.From = ""
+		c.Health = &h
+	}
+	c.Ignore = slices.Clone(c.Ignore)
+	for i := range c.Ignore {
+		c.Ignore[i].From = ""
+	}
+	return &c
+}
+
+// outcome returns the definitions that were not expanded, or an error.
+func (d *driver) outcome(cluster clusterKinds) ([]Skipped, error) {
+	var skipped []Skipped
+	var faults []error
+	for _, id := range d.attempt.ids() {
+		a := d.attempt[id]
+		var reason, cause error
+		onPurpose, leftToTool := false, true
+		switch {
+		case a.fault != nil:
+			reason, leftToTool = d.located(a), false
+		case a.waiting != nil:
+			reason, leftToTool = a.waiting, a.waiting.LeftToTool || d.options.Mode.skips()
+		case a.skipped != nil:
+			reason, cause, onPurpose = a.skipped, a.skipped.Cause, a.skipped.OnPurpose
+		case len(a.declared.leftOut) > 0:
+			reason, cause = errors.New(strings.Join(a.declared.leftOut, "; ")), a.declared.leftOutCause
+		default:
+			continue
+		}
+		hasTool := cluster.known(id.GroupKind()) || d.state.operated(id.GroupKind())
+		skippable := hasTool || d.options.Mode.skips() && !d.final(a)
+		if !onPurpose && !(leftToTool && skippable) {
+			if leftToTool {
+				reason = d.unmade(id, a.origin, reason)
+			}
+			faults = append(faults, reason)
+			continue
+		}
+		cause = cmp.Or(cause, reason)
+		skipped = append(skipped, Skipped{
+			Definition: id, Origin: a.origin, Reason: reason.Error(), Obstacle: manifests.ObstacleOf(cause), OnPurpose: onPurpose,
+		})
+	}
+	return skipped, d.tolerated(causes(faults))
+}
+
+// final reports whether the definition fails for every caller, and not only because the network or
+// a bootstrap Secret is missing. Then a caller in mode Lint sees the same error as a plan.
+func (d *driver) final(a *attempt) bool {
+	if d.options.Mode != Lint || d.options.Helm.Offline || a.waiting != nil {
+		return false
+	}
+	var unfetched *flux.UnfetchedError
+	return a.skipped == nil || !errors.As(a.skipped, &unfetched)
+}
+
+// located returns the fault of a definition. In mode Lint, it adds file and line.
+func (d *driver) located(a *attempt) error {
+	var (
+		input      *render.InputError
+		definition *flux.DefinitionError
+	)
+	if d.options.Mode != Lint || errors.As(a.fault, &input) || errors.As(a.fault, &definition) {
+		return a.fault
+	}
+	return errorAt(a.origin, a.fault)
+}
+
+// errorAt adds a location to an error.
+func errorAt(at manifests.Origin, err error) error {
+	return &render.InputError{File: at.File, Line: at.Line, Message: err.Error(), Err: err}
+}
+
+// unmade returns the error for a definition whose tool is not on the cluster.
+func (d *driver) unmade(id manifests.ID, at manifests.Origin, reason error) error {
+	err := fmt.Errorf("%w; its objects would be missing, because the manifests do not install %s: add it, or, if the cluster "+
+		"has it, use spec.knownKinds of the plan or --known-kind %s/%s", reason, d.tools.tool(id.GroupKind()).name(), id.Group, id.Kind)
+	if d.options.Mode != Lint {
+		return err
+	}
+	return &render.InputError{File: at.File, Line: at.Line, Message: strings.TrimPrefix(err.Error(), at.String()+": "), Err: render.ErrUnmade}
+}
+
+// causes removes definitions that wait for input if other definitions are invalid. The invalid ones
+// may have rendered that input.
+func causes(faults []error) []error {
+	wrong := slices.DeleteFunc(slices.Clone(faults), func(err error) bool {
+		var waits *notYetError
+		return errors.As(err, &waits)
+	})
+	if len(wrong) > 0 {
+		return wrong
+	}
+	return faults
+}
+
+// empty returns Result.Empty. A FluxInstance without spec.sync only installs Flux, and is not among them.
+func (d *driver) empty() (all []manifests.Object) {
+	if d.options.Mode != Lint {
+		return nil
+	}
+	for _, id := range d.attempt.ids() {
+		x := d.attempt[id].declared
+		if x != nil && len(x.Objects)+len(x.leftOut) == 0 && id.GroupKind() != fluxInstance {
+			all = append(all, d.state.objects[id].object)
+		}
+	}
+	return all
+}
