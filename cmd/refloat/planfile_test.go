@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
@@ -44,9 +45,9 @@ func TestCredentialsIn(t *testing.T) {
 		"ssh://git@git.example.com/fleet.git":           false, "git@git.example.com:team/fleet.git": false,
 		"https://git.example.com/fleet.git": false, "oci://registry.example.com:5000/charts": false, "/srv/git/fleet": false,
 	} {
-		at := credentialsIn("spec", map[string]any{"mirrors": []any{map[string]any{"url": url}}})
-		if (at == "spec.mirrors[0].url") != holds || !holds && at != "" {
-			t.Errorf("%s: found at %q", url, at)
+		err := checkValues("spec", map[string]any{"mirrors": []any{map[string]any{"url": url}}}, apiextensionsv1.JSONSchemaProps{})
+		if (err != nil) != holds || holds && !strings.HasPrefix(err.Error(), "spec.mirrors[0].url ") {
+			t.Errorf("%s: %v", url, err)
 		}
 	}
 }

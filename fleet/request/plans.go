@@ -1,15 +1,10 @@
 package request
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
-	"maps"
-	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/rand"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -18,57 +13,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 )
-
-// Change is one field in which two plans differ.
-type Change struct {
-	// Field is its path, such as spec.teardown.policy.
-	Field string
-	// From and To are its values as JSON; empty if it is not set.
-	From, To string
-}
-
-func (c Change) String() string {
-	const width = 100
-	return fmt.Sprintf("%s: %s -> %s", c.Field, text.Line(cmp.Or(c.From, "not set"), width), text.Line(cmp.Or(c.To, "not set"), width))
-}
-
-// Changes returns the differences between two plans, by field. A list is one field.
-func Changes(from, to v1beta1.RecoveryPlanSpec) ([]Change, error) {
-	values := [2]map[string]string{{}, {}}
-	for i, spec := range []v1beta1.RecoveryPlanSpec{from, to} {
-		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)
-		if err == nil {
-			err = flatten("spec", fields, values[i])
-		}
-		if err != nil {
-			return nil, fmt.Errorf("compare the plans: %w", err)
-		}
-	}
-	all := maps.Clone(values[0])
-	maps.Copy(all, values[1])
-	var changes []Change
-	for _, field := range slices.Sorted(maps.Keys(all)) {
-		if change := (Change{Field: field, From: values[0][field], To: values[1][field]}); change.From != change.To {
-			changes = append(changes, change)
-		}
-	}
-	return changes, nil
-}
-
-func flatten(path string, value any, into map[string]string) error {
-	fields, nested := value.(map[string]any)
-	if !nested {
-		raw, err := json.Marshal(value)
-		into[path] = string(raw)
-		return err
-	}
-	for name, field := range fields {
-		if err := flatten(path+"."+name, field, into); err != nil {
-			return err
-		}
-	}
-	return nil
-}
 
 // Temporary returns a plan for one drill of a spec. It has a name of its own and none of the labels by
 // which schedules select plans. See keys.LabelTemporary.

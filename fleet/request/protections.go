@@ -1,7 +1,7 @@
 package request
 
 import (
-	"encoding/json"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -47,6 +47,7 @@ var weakens = map[string]func(Change) bool{
 	"spec.check.maxDrillAge":      never,
 	"spec.check.webhookSecretRef": never,
 	"spec.hourlyPrice":            never,
+	"spec.hubs.timeout":           never,
 	"spec.knownKinds":             never,
 	"spec.dependencyMirrors":      never,
 	"spec.objective.recoveryTime": never,
@@ -60,9 +61,11 @@ var weakens = map[string]func(Change) bool{
 	"spec.waves":                  never,
 }
 
+var listIndex = regexp.MustCompile(`\[\d+\]`)
+
 // Weakens reports whether a change may weaken a protection.
 func (c Change) Weakens() bool {
-	rule := ruleFor(c.Field)
+	rule := ruleFor(listIndex.ReplaceAllString(c.Field, ""))
 	return rule == nil || rule(c)
 }
 
@@ -77,14 +80,8 @@ func always(Change) bool { return true }
 
 func never(Change) bool { return false }
 
-// drops reports whether a change replaces or removes a value, or an item of a list.
-func drops(c Change) bool {
-	var items []json.RawMessage
-	if err := json.Unmarshal([]byte(c.From), &items); err != nil { // it is not a list
-		return c.From != ""
-	}
-	return slices.ContainsFunc(items, func(item json.RawMessage) bool { return !strings.Contains(c.To, string(item)) })
-}
+// drops reports whether a change replaces or removes a value. A new field in an item of a list replaces that item.
+func drops(c Change) bool { return c.From != "" || strings.Contains(c.Field, "].") }
 
 // lowers returns the rule for a field whose values protect more and more. Other values protect nothing.
 func lowers[T ~string](values ...T) func(Change) bool {

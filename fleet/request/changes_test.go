@@ -30,10 +30,14 @@ func TestChanges(t *testing.T) {
 		{"data: {restore: Always}", "{}", `[spec.data.restore: "Always" -> not set]`, true},
 		{"{}", "data: {restore: Always}", `[spec.data.restore: not set -> "Always"]`, false},
 		{"{}", "cluster: {ca: Keep}", `[spec.cluster.ca: not set -> "Keep"]`, false},
-		{"after: [{name: a}]", "after: [{name: a}, {name: b}]", `[spec.after: [{"name":"a"}] -> [{"name":"a"},{"name":"b"}]]`, false},
-		{"after: [{name: a}]", "after: [{name: b}]", `[spec.after: [{"name":"a"}] -> [{"name":"b"}]]`, true},
-		{"keptSecrets: [{namespace: a, name: b}]", "{}", `[spec.keptSecrets: [{"name":"b","namespace":"a"}] -> not set]`, true},
-		{"state: [{path: a}]", "state: [{path: b}]", `[spec.state: [{"path":"a"}] -> [{"path":"b"}]]`, false},
+		{"after: [{name: a}]", "after: [{name: a}, {name: b}]", `[spec.after[1]: not set -> {"name":"b"}]`, false},
+		{"after: [{name: a}]", "after: [{name: b}]", `[spec.after[0]: {"name":"a"} -> not set spec.after[0]: not set -> {"name":"b"}]`, true},
+		{"keptSecrets: [{namespace: a, name: b}]", "{}", `[spec.keptSecrets[0]: {"name":"b","namespace":"a"} -> not set]`, true},
+		{"state: [{path: a}]", "state: [{path: b}]", `[spec.state[0].path: "a" -> "b"]`, false},
+		{"hubs: [{name: a, timeout: 1s}]", "hubs: [{name: a, timeout: 2s}]", `[spec.hubs[0].timeout: "1s" -> "2s"]`, false},
+		{"hubs: [{name: a}]", "hubs: [{name: a, announce: true}]", `[spec.hubs[0].announce: not set -> true]`, true},
+		{"after: [{name: a}, {name: b}]", "after: [{name: b}, {name: a}]", "[spec.after: the order changes]", false},
+		{"drill: {overrides: [{name: a}, {}]}", "drill: {overrides: [{}, {name: a}]}", "[spec.drill.overrides: the order changes]", true},
 	} {
 		var specs [2]v1beta1.RecoveryPlanSpec
 		for i, text := range []string{test.from, test.to} {
@@ -48,6 +52,14 @@ func TestChanges(t *testing.T) {
 	}
 }
 
+func TestLongValuesAreNotShownAsEqual(t *testing.T) {
+	long := strings.Repeat("a", 200)
+	change := Change{Field: "spec.source.url", From: long + "1", To: long + "2"}
+	if !strings.HasPrefix(change.String(), "spec.source.url: changes after aaa") {
+		t.Error(change)
+	}
+}
+
 // TestEveryFieldHasARule walks the fields of a plan. Whoever adds one has to decide whether a file may drop it unasked.
 func TestEveryFieldHasARule(t *testing.T) {
 	unused := maps.Clone(weakens)
@@ -55,7 +67,7 @@ func TestEveryFieldHasARule(t *testing.T) {
 	walk = func(path string, of reflect.Type) {
 		delete(unused, path)
 		switch {
-		case of.Kind() == reflect.Pointer:
+		case of.Kind() == reflect.Pointer, of.Kind() == reflect.Slice:
 			walk(path, of.Elem())
 		case of.Kind() == reflect.Struct && of.PkgPath() == reflect.TypeFor[v1beta1.RecoveryPlan]().PkgPath():
 			for field := range of.Fields() {
