@@ -64,10 +64,10 @@ func SwitchCalls(run *v1beta1.RecoveryRun) []Call {
 	for _, s := range PinnedFailover(run).Switch {
 		call := Call{Step: v1beta1.CallSwitch, Name: "switch-" + s.Name}
 		switch {
-		case s.Apply != nil && drill:
+		case s.Apply != "" && drill:
 			continue
-		case s.Apply != nil:
-			call.Apply = strings.ReplaceAll(s.Apply.Path, "${CLUSTER_NAME}", IncomingSide(run).Cluster)
+		case s.Apply != "":
+			call.Apply = strings.ReplaceAll(s.Apply, "${CLUSTER_NAME}", IncomingSide(run).Cluster)
 		case drill:
 			call.Hook = &v1beta1.Hook{URL: s.DrillURL, SecretRef: s.SecretRef, Timeout: s.Timeout}
 		default:

@@ -129,19 +129,6 @@ func saysNothing(reason string) bool {
 	return false
 }
 
-// LastDrill returns the last successful rebuild or drill of a plan; nil if there was none.
-func LastDrill(plan *v1beta1.RecoveryPlan) *v1beta1.LastRun {
-	last := plan.Status.LastRun
-	if last == nil || last.Result != v1beta1.ResultSucceeded {
-		return plan.Status.LastDrill
-	}
-	// A failover proves the plan that took over, which has it in status.lastDrill.
-	if last.Operation != v1beta1.OperationTeardown && last.Operation != v1beta1.OperationFailover {
-		return last
-	}
-	return plan.Status.LastDrill
-}
-
 // RecordPlanReady records in the plan's status whether its last preflight found a fault.
 func RecordPlanReady(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun, now time.Time) {
 	pinned := run.Status.Pinned
@@ -160,7 +147,6 @@ func RecordPlanReady(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun, now t
 		}
 		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, f.Reason, f.Message
 	}
-	plan.Status.ObservedGeneration = plan.Generation
 	meta.SetStatusCondition(&plan.Status.Conditions, ready)
 }
 

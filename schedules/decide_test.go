@@ -16,7 +16,7 @@ import (
 func office() *v1beta1.RecoveryScheduleSpec {
 	return &v1beta1.RecoveryScheduleSpec{
 		PlanRef: &v1beta1.PlanReference{Name: "dev"}, TimeZone: "Europe/Rome",
-		Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * 1-5", Notice: v1beta1.TeardownNotice{Before: &metav1.Duration{}}},
+		Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * 1-5", Notice: &metav1.Duration{}},
 		Rebuild:  &v1beta1.RebuildTimes{Cron: "0 8 * * 1-5"},
 	}
 }
@@ -220,7 +220,7 @@ func deadline(d time.Duration) func(*v1beta1.RecoveryScheduleSpec) {
 // recreates lets each rebuild delete the cluster first.
 func recreates(s *v1beta1.RecoveryScheduleSpec) { s.Teardown = nil }
 
-func noticed(s *v1beta1.RecoveryScheduleSpec) { s.Teardown.Notice.Before = within(15 * time.Minute) }
+func noticed(s *v1beta1.RecoveryScheduleSpec) { s.Teardown.Notice = within(15 * time.Minute) }
 
 func TestDecide(t *testing.T) {
 	for name, test := range decideCases(t) {

@@ -149,7 +149,7 @@ func (t *Timetable) addTeardown(spec *v1beta1.TeardownTimes) error {
 	if spec == nil {
 		return nil
 	}
-	t.inUse, t.notice = spec.InUse, orDefault(spec.Notice.Before, defaultNotice)
+	t.inUse, t.notice = spec.InUse, orDefault(spec.Notice, defaultNotice)
 	return t.add(&direction{name: v1beta1.DirectionTeardown}, "spec.teardown.cron", spec.Cron)
 }
 

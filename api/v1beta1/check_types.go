@@ -98,29 +98,6 @@ type Expiry struct {
 	Blocks bool `json:"blocks,omitempty"`
 }
 
-// CheckChange is a check with another result than the one before it.
-type CheckChange struct {
-	// At is the time of the check.
-	//
-	// +required
-	At metav1.Time `json:"at"`
-	// Commit that was checked. It is empty if none could be rendered.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	Commit string `json:"commit,omitempty"`
-	// BlockedBy is the check that found the first blocker. It is empty if the cluster could be rebuilt.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=63
-	BlockedBy string `json:"blockedBy,omitempty"`
-	// Message is the start of the first blocker. Without one, it says until when the cluster can be rebuilt.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=320
-	Message string `json:"message,omitempty"`
-}
-
 // Volumes names the claims and databases of a commit, apart from those that are marked as disposable. In a
 // long list, the last entry counts the rest.
 type Volumes struct {
@@ -198,13 +175,6 @@ type CheckStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	Expiries []Expiry `json:"expiries,omitempty"`
-	// History lists the checks that changed the result, the oldest first. Unknown results are
-	// left out.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=20
-	History []CheckChange `json:"history,omitempty"`
 	// NextAt is when the next check is due. It is unset if the plan is checked only on request.
 	//
 	// +optional

@@ -128,10 +128,15 @@ type SwitchHook struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"
 	Timeout metav1.Duration `json:"timeout,omitzero"`
-	// Apply is a directory to apply to the management cluster, instead of url.
+	// Apply is a directory with manifests to apply to the management cluster, such as DNSEndpoints, instead of url. It is read
+	// from the repository of the plan that takes over. The path and the manifests can use ${CLUSTER_NAME}, the name of that
+	// plan's cluster. The manifests can also use ${NAMESPACE}. Refloat applies the objects to the namespace of the plan. Its
+	// service account needs the right to create and patch them.
 	//
 	// +optional
-	Apply *SwitchDirectory `json:"apply,omitempty"`
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	Apply string `json:"apply,omitempty"`
 	// DrillURL is called instead of url when a drill rehearses the failover, with the same Secret and timeout.
 	// It must not send users anywhere.
 	//
@@ -139,19 +144,6 @@ type SwitchHook struct {
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
 	DrillURL string `json:"drillURL,omitempty"`
-}
-
-// SwitchDirectory is a directory with manifests to apply to the management cluster, such as
-// DNSEndpoints. It is read from the repository of the plan that takes over.
-type SwitchDirectory struct {
-	// Path of the directory. The path and the manifests can use ${CLUSTER_NAME}, the name of the
-	// cluster that takes over. The manifests can also use ${NAMESPACE}. Refloat applies the objects
-	// to the namespace of the plan. Its service account needs the right to create and patch them.
-	//
-	// +required
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=1024
-	Path string `json:"path"`
 }
 
 // FailoverRequest names the plan whose cluster takes over.

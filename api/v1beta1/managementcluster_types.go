@@ -1,13 +1,5 @@
 package v1beta1
 
-// ManagementCluster is another management cluster.
-type ManagementCluster struct {
-	// KubeConfig is the kubeconfig of the management cluster.
-	//
-	// +required
-	KubeConfig KubeConfigReference `json:"kubeConfig"`
-}
-
 // KubeConfigReference refers to a kubeconfig in a Secret.
 type KubeConfigReference struct {
 	// SecretRef names a Secret in the namespace of the plan, with the kubeconfig in the key value, as

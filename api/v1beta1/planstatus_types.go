@@ -2,12 +2,12 @@ package v1beta1
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 )
 
 // RecoveryPlanStatus is the observed state of a plan.
 type RecoveryPlanStatus struct {
-	// Conditions include Ready and Recoverable.
+	// Conditions include Ready and Recoverable. Runs set the first and checks the second, so each has its own
+	// observedGeneration.
 	//
 	// +optional
 	// +listType=map
@@ -16,15 +16,12 @@ type RecoveryPlanStatus struct {
 	// +patchMergeKey=type
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty" patchStrategy:"merge" patchMergeKey:"type"`
-	// ObservedGeneration is the generation of the spec that this status is for.
+	// LastRuns starts with the run that finished last. If that one does not prove the plan, the last one that does follows.
 	//
 	// +optional
-	// +kubebuilder:validation:Minimum=0
-	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// LastRun is the run that finished last.
-	//
-	// +optional
-	LastRun *LastRun `json:"lastRun,omitempty"`
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=2
+	LastRuns []LastRun `json:"lastRuns,omitempty"`
 	// Points are the newest recovery points in the store, the newest first. Runs can also use older ones.
 	//
 	// +optional
@@ -39,20 +36,28 @@ type RecoveryPlanStatus struct {
 	//
 	// +optional
 	Compromise *Compromise `json:"compromise,omitempty"`
-	// LastDrill is the last rebuild or drill that succeeded.
-	//
-	// +optional
-	LastDrill *LastRun `json:"lastDrill,omitempty"`
-	// Infrastructure is the kind and group of the infrastructure object of the cluster. It
-	// identifies the provider.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=317
-	Infrastructure string `json:"infrastructure,omitempty"`
 	// Check is the result of the last check.
 	//
 	// +optional
 	Check *CheckStatus `json:"check,omitempty"`
+}
+
+// LastRun returns the run that finished last; nil if there was none.
+func (s *RecoveryPlanStatus) LastRun() *LastRun {
+	if len(s.LastRuns) == 0 {
+		return nil
+	}
+	return &s.LastRuns[0]
+}
+
+// LastProof returns the last run that proves the plan; nil if there was none.
+func (s *RecoveryPlanStatus) LastProof() *LastRun {
+	for i := range s.LastRuns {
+		if s.LastRuns[i].Proves {
+			return &s.LastRuns[i]
+		}
+	}
+	return nil
 }
 
 // LastRun is a summary of a finished run of the plan.
@@ -62,32 +67,27 @@ type LastRun struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
-	// UID of the run, because names can be reused.
-	//
-	// +optional
-	UID types.UID `json:"uid,omitempty"`
 	// Operation of the run.
 	//
 	// +required
 	Operation Operation `json:"operation"`
-	// Result is Succeeded or Failed.
+	// Result is Succeeded, Failed or, for a drill, Interrupted.
 	//
 	// +required
 	Result Result `json:"result"`
-	// Outcome of a drill.
+	// Proves is true if the run succeeded and verified a cluster of this plan. A failover proves the plan that took over.
 	//
 	// +optional
-	Outcome DrillOutcome `json:"outcome,omitempty"`
+	Proves bool `json:"proves,omitempty"`
 	// Point is the recovery point that the run used instead of Git.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=25
 	Point string `json:"point,omitempty"`
-	// RecoveryTime of a rebuild or drill. It is empty for other operations.
+	// RecoveryTime is how long the run took to recover the cluster, if it did.
 	//
 	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	RecoveryTime string `json:"recoveryTime,omitempty"`
+	RecoveryTime metav1.Duration `json:"recoveryTime,omitzero"`
 	// LostWrites is status.data.loss of the run, or "unknown". It is empty if the run restored no data.
 	//
 	// +optional

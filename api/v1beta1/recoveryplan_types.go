@@ -15,14 +15,14 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=rplan,categories=dr
 // +kubebuilder:selectablefield:JSONPath=`.spec.cluster.name`
-// +kubebuilder:selectablefield:JSONPath=`.spec.cluster.managementCluster.kubeConfig.secretRef.name`
+// +kubebuilder:selectablefield:JSONPath=`.spec.cluster.managementClusterSecretRef.name`
 // +kubebuilder:selectablefield:JSONPath=`.status.active.cluster`
 // +kubebuilder:printcolumn:name="Cluster",type=string,JSONPath=`.spec.cluster.name`
 // +kubebuilder:printcolumn:name="Rendered",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Recoverable",type=string,JSONPath=`.status.conditions[?(@.type=="Recoverable")].status`
-// +kubebuilder:printcolumn:name="Last run",type=string,JSONPath=`.status.lastRun.name`
-// +kubebuilder:printcolumn:name="Result",type=string,JSONPath=`.status.lastRun.result`
-// +kubebuilder:printcolumn:name="Recovery time",type=string,JSONPath=`.status.lastRun.recoveryTime`
+// +kubebuilder:printcolumn:name="Last run",type=string,JSONPath=`.status.lastRuns[0].name`
+// +kubebuilder:printcolumn:name="Result",type=string,JSONPath=`.status.lastRuns[0].result`
+// +kubebuilder:printcolumn:name="Recovery time",type=string,JSONPath=`.status.lastRuns[0].recoveryTime`
 // +kubebuilder:printcolumn:name="Active",type=string,JSONPath=`.status.active.plan`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:validation:XValidation:rule="!has(self.spec.after) || self.spec.after.all(p, p.name != self.metadata.name)",message="a plan cannot wait for itself; remove its name from spec.after"
@@ -198,7 +198,7 @@ type RecoveryPlanSpec struct {
 
 // ClusterTemplate describes how to create the cluster through Cluster API.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.managementCluster) == has(oldSelf.managementCluster)",message="managementCluster cannot be added or removed later. Create another plan for the new management cluster and fail over to it"
+// +kubebuilder:validation:XValidation:rule="has(self.managementClusterSecretRef) == has(oldSelf.managementClusterSecretRef)",message="managementClusterSecretRef cannot be added or removed later. Create another plan for the new management cluster and fail over to it"
 type ClusterTemplate struct {
 	// Name of the Cluster object in the manifests of path. Refloat creates it in the namespace of
 	// the plan.
@@ -228,11 +228,12 @@ type ClusterTemplate struct {
 	// +kubebuilder:validation:MaxProperties=128
 	// +kubebuilder:validation:XValidation:rule="!('CLUSTER_NAME' in self) && !('NAMESPACE' in self)",message="Refloat sets CLUSTER_NAME and NAMESPACE; remove them"
 	Variables map[string]string `json:"variables,omitempty"`
-	// ManagementCluster is the management cluster to create the cluster on. The default is the one
-	// that has this plan. The namespace there has the same name.
+	// ManagementClusterSecretRef names a Secret with the kubeconfig of the management cluster to create the cluster on. The
+	// default is the one that has this plan. The namespace there has the same name. The kubeconfig is in the key value, as in
+	// Cluster API. It must include the CA of the API server, and use no exec plugin, no files and no proxy.
 	//
 	// +optional
-	ManagementCluster *ManagementCluster `json:"managementCluster,omitempty"`
+	ManagementClusterSecretRef *LocalSecretReference `json:"managementClusterSecretRef,omitempty"`
 	// CA sets which CA keys a rebuilt cluster gets: the keys of its certificate authorities and
 	// service accounts. Rotate creates new keys. Keep reuses the keys of the previous cluster, which
 	// Refloat saves in the store, so existing client certificates keep working. Drills always get new keys.

@@ -275,6 +275,8 @@ const (
 	ResultSucceeded Result = "Succeeded"
 	// ResultFailed means that the run failed. The Succeeded condition has the reason.
 	ResultFailed Result = "Failed"
+	// ResultInterrupted replaces ResultFailed in the status of a plan if a user or a more urgent run ended a drill.
+	ResultInterrupted Result = "Interrupted"
 )
 
 // RecoveryRunStatus is the record of a run. A restarted controller continues the run from it.

@@ -136,11 +136,12 @@ type TeardownTimes struct {
 	//
 	// +required
 	Cron CronExpression `json:"cron"`
-	// Notice sets how users are notified before a teardown.
+	// Notice is how long before a teardown the plan gets an Event, which notifiers send as TeardownNear. 0s disables it.
 	//
 	// +optional
-	// +kubebuilder:default={}
-	Notice TeardownNotice `json:"notice,omitzero"`
+	// +kubebuilder:default="15m"
+	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="must be between 0s and 24h"
+	Notice *metav1.Duration `json:"notice,omitempty"`
 	// InUse delays the teardown of a cluster that is in use.
 	//
 	// +optional
@@ -151,16 +152,6 @@ type TeardownTimes struct {
 	// +kubebuilder:default="12h"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('168h')",message="must be between 0s and 168h"
 	MaxSnooze *metav1.Duration `json:"maxSnooze,omitempty"`
-}
-
-// TeardownNotice is an Event on the plan before a teardown. Notifiers send it as TeardownNear.
-type TeardownNotice struct {
-	// Before is how long before the teardown the notice is sent. 0s disables it.
-	//
-	// +optional
-	// +kubebuilder:default="15m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="must be between 0s and 24h"
-	Before *metav1.Duration `json:"before,omitempty"`
 }
 
 // InUsePolicy sets when a cluster counts as in use. Set at least one of jobs, leases and

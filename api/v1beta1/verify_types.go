@@ -25,19 +25,11 @@ type VerifyPolicy struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Checks []Check `json:"checks,omitempty"`
-	// Attestation signs the final report of each run, so that others can check it with the public key.
+	// AttestationSecretRef names a Secret whose key.pem signs the final report of each run, so that others can check it with
+	// the public key. It is an unencrypted private key in PEM (PKCS #8): Ed25519 or ECDSA P-256.
 	//
 	// +optional
-	Attestation *AttestationPolicy `json:"attestation,omitempty"`
-}
-
-// AttestationPolicy configures the signing of attestations.
-type AttestationPolicy struct {
-	// SecretRef names a Secret in the namespace of the plan. Its key.pem is an unencrypted private
-	// key in PEM (PKCS #8): Ed25519 or ECDSA P-256.
-	//
-	// +required
-	SecretRef LocalSecretReference `json:"secretRef"`
+	AttestationSecretRef *LocalSecretReference `json:"attestationSecretRef,omitempty"`
 }
 
 // Check is a test of a new cluster: a Job, or an HTTP GET request that must be answered with 2xx.

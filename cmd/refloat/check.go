@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
@@ -35,8 +34,8 @@ func newCheckCommand(t terminal, a *access) *cobra.Command {
 	o := &checkOptions{}
 	cmd := &cobra.Command{
 		Use: "check PLAN", Short: "Check whether a cluster can be rebuilt",
-		Long: `Check whether a cluster can be rebuilt, and show what blocks it, what expires, and how the result
-changed. The controller checks each plan every half hour (spec.check). --now asks for another
+		Long: `Check whether a cluster can be rebuilt, and show what blocks it and what expires.
+The controller checks each plan every half hour (spec.check). --now asks for another
 check and waits for it.
 
 Exit codes: 0 it can be rebuilt; 1 it cannot; 2 wrong usage; 3 unknown.`,
@@ -175,38 +174,39 @@ func checkAnswerOf(plan *v1beta1.RecoveryPlan, now time.Time) checkAnswer {
 	return checkAnswer{
 		Plan:      plan.Namespace + "/" + plan.Name,
 		Health:    verdict.HealthOf(plan, now),
-		LastDrill: plan.Status.LastDrill,
+		LastDrill: plan.Status.LastProof(),
 		now:       now,
 	}
 }
 
 func (a checkAnswer) print(w io.Writer) error {
-	text := fmt.Sprintf("plan %s: %s\n", a.Plan, a.Sentence())
+	out := fmt.Sprintf("plan %s: %s\n", a.Plan, a.Sentence())
 	if a.CheckedAt != nil {
-		text += fmt.Sprintf("\nChecked     %s (%s ago)\n", a.CheckedAt.UTC().Format(time.RFC3339), age(a.CheckedAt.Time))
+		out += fmt.Sprintf("\nChecked     %s (%s ago)\n", a.CheckedAt.UTC().Format(time.RFC3339), age(a.CheckedAt.Time))
 		next := "with --now"
 		if a.NextAt != nil {
 			next = a.NextAt.UTC().Format(time.RFC3339)
 		}
-		text += "Next        " + next + "\n"
+		out += "Next        " + next + "\n"
 	}
 	if a.Commit != "" {
-		text += "Commit      " + a.Commit + "\n"
+		out += "Commit      " + a.Commit + "\n"
 	}
 	if d := a.LastDrill; d != nil {
-		text += fmt.Sprintf("%-10s  %s, %s ago, took %s\n",
-			"Last "+strings.ToLower(cmp.Or(string(d.Operation), "drill")), d.Name, age(d.FinishedAt.Time), d.RecoveryTime)
+		out += fmt.Sprintf("%-10s  %s, %s ago, took %s\n",
+			"Last "+strings.ToLower(cmp.Or(string(d.Operation), "drill")), d.Name,
+			age(d.FinishedAt.Time), text.Duration(d.RecoveryTime.Duration))
 	}
 	for i, b := range a.Blockers {
 		if i == 0 {
-			text += "\n"
+			out += "\n"
 		}
-		text += fmt.Sprintf("%-7s  %-17s  %s\n", b.Severity, b.Check, b.Message)
+		out += fmt.Sprintf("%-7s  %-17s  %s\n", b.Severity, b.Check, b.Message)
 	}
 	if a.Recoverable == metav1.ConditionFalse && a.Commit == "" {
-		text += "\nThe manifests could not be rendered, so the checks of their content were skipped. refloat lint checks the readable parts.\n"
+		out += "\nThe manifests could not be rendered, so the checks of their content were skipped. refloat lint checks the readable parts.\n"
 	}
-	_, err := io.WriteString(w, text+deletes(a.Deletes, "")+a.dates()+a.history())
+	_, err := io.WriteString(w, out+deletes(a.Deletes, "")+a.dates())
 	return err
 }
 
@@ -246,19 +246,6 @@ func (a checkAnswer) dates() string {
 			out += " (a rebuild needs it)"
 		}
 		out += "\n"
-	}
-	return out
-}
-
-// history lists the last changes of the result, the newest first. The first result is not a change.
-func (a checkAnswer) history() string {
-	const shown, width = 5, 200
-	if len(a.History) < 2 {
-		return ""
-	}
-	out := "\nHistory\n"
-	for _, c := range slices.Backward(a.History[max(len(a.History)-shown, 0):]) {
-		out += fmt.Sprintf("  %s  %-12.12s  %s\n", c.At.UTC().Format(time.RFC3339), c.Commit, text.Line(verdict.Describe(c), width))
 	}
 	return out
 }

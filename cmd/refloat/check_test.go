@@ -56,7 +56,7 @@ func TestCheckNamesTheRun(t *testing.T) {
 		"": "Last drill  dev-1,", v1beta1.OperationDrill: "Last drill  dev-1,", v1beta1.OperationRebuild: "Last rebuild  dev-1,", v1beta1.OperationFailover: "Last failover  dev-1,",
 	} {
 		plan := checkedPlan(func(*verdict.Verdict) {})
-		plan.Status.LastDrill = &v1beta1.LastRun{Name: "dev-1", Operation: operation}
+		plan.Status.LastRuns = []v1beta1.LastRun{{Proves: true, Name: "dev-1", Operation: operation}}
 		var out bytes.Buffer
 		if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "\n"+want) {
 			t.Errorf("%s: %v %q", operation, err, out.String())
@@ -68,7 +68,7 @@ func expiringCA(v *verdict.Verdict) {
 	v.Expiries = []verdict.Expiry{{Subject: "the CA", At: noon.AddDate(0, 0, 100), Blocks: true}, {Subject: "a token", At: noon.AddDate(0, 0, -3)}}
 }
 
-func TestCheckPrintsDatesAndHistory(t *testing.T) {
+func TestCheckPrintsDates(t *testing.T) {
 	plan := checkedPlan(func(v *verdict.Verdict) {
 		v.Add("Images", v1beta1.SeverityBlocker, "gone")
 	})
@@ -83,10 +83,6 @@ func TestCheckPrintsDatesAndHistory(t *testing.T) {
 Expiry dates
   2026-11-20  3 days ago      a token
   2027-03-03  in 99 days      the CA (a rebuild needs it)
-
-History
-  2026-11-23T13:00:00Z  cdcdcdcdcdcd  yes, until 2027-03-03: the CA expires
-  2026-11-23T12:00:00Z  abababababab  no: Images: gone
 `
 	if got := out.String(); !strings.HasPrefix(got, "plan fleet/dev: its cluster can be rebuilt until 2027-03-03: the CA expires\n") || !strings.HasSuffix(got, end) {
 		t.Error(got)

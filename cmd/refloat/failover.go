@@ -214,7 +214,7 @@ func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1beta1
 func (o *failoverOptions) requireExplicitState(
 	ctx context.Context, c client.Reader, from *v1beta1.RecoveryPlan, state v1beta1.ExpectedState,
 ) error {
-	if state == v1beta1.ExpectAlive || o.ungraceful || from.Spec.Cluster.ManagementCluster != nil {
+	if state == v1beta1.ExpectAlive || o.ungraceful || from.Spec.Cluster.ManagementClusterSecretRef != nil {
 		return nil
 	}
 	cluster := &clusterv1.Cluster{}

@@ -74,7 +74,7 @@ func TestConfirmOnlyADeletion(t *testing.T) {
 	} {
 		plan, c := devPlan(), managementOf(t, test.funcs, test.objects...)
 		if test.elsewhere {
-			plan.Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{}
+			plan.Spec.Cluster.ManagementClusterSecretRef = &v1beta1.LocalSecretReference{}
 		}
 		var output strings.Builder
 		err := startPlan(t.Context(), terminal{Out: io.Discard, Err: &output}, c, plan, test.op, &runOptions{detach: true, confirmed: test.confirmed})

@@ -24,7 +24,7 @@ func TestStatus(t *testing.T) {
 		p := &v1beta1.RecoveryPlan{ObjectMeta: inFleet(name)}
 		p.Spec.Cluster.Name = name
 		p.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionReady, Status: metav1.ConditionTrue}}
-		p.Status.LastDrill = &v1beta1.LastRun{RecoveryTime: "8m2.1s", FinishedAt: metav1.NewTime(now.AddDate(0, 0, -3))}
+		p.Status.LastRuns = []v1beta1.LastRun{{Proves: true, RecoveryTime: metav1.Duration{Duration: 482100 * time.Millisecond}, FinishedAt: metav1.NewTime(now.AddDate(0, 0, -3))}}
 		return p
 	}
 	c := managementOf(t, interceptor.Funcs{}, plan("dev"), plan("qa"), &clusterv1.Cluster{ObjectMeta: inFleet("dev")},

@@ -154,10 +154,10 @@ func (n *night) scheduled(ctx context.Context, f *lightfleet.Fleet, operation v1
 	n.minutes += time.Since(runs[0].Spec.Schedule.Due.Time).Minutes()
 	return runs, f.AwaitPlans(ctx, n.clusters, func(plan *v1beta1.RecoveryPlan) bool {
 		s := plan.Status
-		if s.Check == nil || s.LastRun == nil {
+		if s.Check == nil || s.LastRun() == nil {
 			return false
 		}
-		return s.LastRun.FinishedAt.After(since) && !s.Check.CheckedAt.Time.Before(s.LastRun.FinishedAt.Time)
+		return s.LastRun().FinishedAt.After(since) && !s.Check.CheckedAt.Time.Before(s.LastRun().FinishedAt.Time)
 	})
 }
 

@@ -132,13 +132,14 @@ func (f *fleet) evaluatedPlan(ctx context.Context, i int) error {
 	}
 	plan.Status = v1beta1.RecoveryPlanStatus{
 		Conditions: holds(v1beta1.ConditionRecoverable), Check: &v1beta1.CheckStatus{CheckedAt: &now},
-		LastDrill: &v1beta1.LastRun{
+		LastRuns: []v1beta1.LastRun{{
+			Proves:       true,
 			Name:         "drill",
 			Operation:    v1beta1.OperationDrill,
 			Result:       v1beta1.ResultSucceeded,
-			RecoveryTime: "8m",
+			RecoveryTime: metav1.Duration{Duration: 8 * time.Minute},
 			FinishedAt:   now,
-		},
+		}},
 	}
 	if err := f.Client.Status().Update(ctx, plan); err != nil || i%3 == 0 {
 		return err

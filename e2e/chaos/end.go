@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -186,8 +187,8 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"metadata", "creationTimestamp"},
 		{"metadata", "managedFields"},
 		{"metadata", "generation"},
-		{"status", "epoch"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"},
-		{"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportBytes"},
+		{"status", "epoch"}, {"status", "pinned", "clusterDigest"},
+		{"status", "phase"}, {"status", "reportBytes"},
 		{"spec", "incarnation", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"spec", "failedCommit", "digest"},
 		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", keys.AnnotationEpoch},
 		{"metadata", "annotations", keys.AnnotationObjects}, // it lists UIDs
@@ -195,6 +196,9 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"status", "points"}, // the store is compared instead
 	} {
 		unstructured.RemoveNestedField(u.Object, path...)
+	}
+	for _, last := range nested.Maps(u.Object, "status", "lastRuns") {
+		delete(last, "recoveryTime")
 	}
 	if unstructured.RemoveNestedField(u.Object, "metadata", "labels", keys.LabelShard); len(u.GetLabels()) == 0 {
 		u.SetLabels(nil)

@@ -58,7 +58,7 @@ func policyOf(r *receiver) *v1beta1.PlanFailover {
 		Fence: v1beta1.FencePolicy{Method: v1beta1.FenceDelete},
 		Switch: []v1beta1.SwitchHook{
 			{Name: "dns", URL: r.url("dns"), SecretRef: &v1beta1.LocalSecretReference{Name: hookSecret}},
-			{Name: usersName, Apply: &v1beta1.SwitchDirectory{Path: "names"}},
+			{Name: usersName, Apply: "names"},
 		},
 	}
 }

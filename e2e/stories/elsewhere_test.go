@@ -109,12 +109,12 @@ func TestFailoverElsewhere(t *testing.T) {
 	}
 	other := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: spare}, Spec: plan.Spec}
 	other.Spec.Cluster.Name = spare
-	other.Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}}}
+	other.Spec.Cluster.ManagementClusterSecretRef = &v1beta1.LocalSecretReference{Name: "far"}
 	if err := c.Create(t.Context(), other); err != nil {
 		t.Fatal(err)
 	}
 	before := client.MergeFrom(other.DeepCopy())
-	other.Spec.Cluster.ManagementCluster = nil
+	other.Spec.Cluster.ManagementClusterSecretRef = nil
 	if err := c.Patch(t.Context(), other, before); err == nil || !strings.Contains(err.Error(), "Create another plan for the new management cluster") {
 		t.Errorf("a plan moved from one management cluster to another: %v", err)
 	}

@@ -82,7 +82,7 @@ func TestFailover(t *testing.T) {
 		"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: a}\ndata: {a: b}\n",
 		"names/record.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: record-of-the-harbour}\ndata: {to: \"${CLUSTER_NAME}\"}\n"})
 	board := newSwitchboard(t)
-	plan := repo.plan(t, primary, fmt.Sprintf("  failover: {switch: [{name: dns, url: %q}, {name: record, apply: {path: names}}]}\n", board.URL), "state")
+	plan := repo.plan(t, primary, fmt.Sprintf("  failover: {switch: [{name: dns, url: %q}, {name: record, apply: names}]}\n", board.URL), "state")
 	box.must(t, "rebuild", "-f", plan, "--confirm", primary)
 	c := managementClient(t)
 	likewise(t, c, primary, spare)

@@ -63,7 +63,7 @@ func TestManagementClusterLost(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "expiry"},
 		Spec: v1beta1.RecoveryScheduleSpec{
 			PlanSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"expired": "true"}},
-			Teardown:     &v1beta1.TeardownTimes{Cron: "* * * * *", Notice: v1beta1.TeardownNotice{Before: &metav1.Duration{}}},
+			Teardown:     &v1beta1.TeardownTimes{Cron: "* * * * *", Notice: &metav1.Duration{}},
 		},
 	}
 	check(t, o.client.Create(t.Context(), schedule))

@@ -97,7 +97,7 @@ func withoutCluster(b *Backup, user string) (holds []*object, notes []string) {
 	}
 	var down []string
 	for _, plan := range b.ofKind(planKind) {
-		_, elsewhere, _ := unstructured.NestedFieldNoCopy(plan.Object, "spec", "cluster", "managementCluster")
+		_, elsewhere, _ := unstructured.NestedFieldNoCopy(plan.Object, "spec", "cluster", "managementClusterSecretRef")
 		clusterKey := types.NamespacedName{Namespace: plan.GetNamespace(), Name: nested.String(plan.Object, "spec", "cluster", "name")}
 		if !elsewhere && !exists[clusterKey] {
 			down, holds = append(down, keyOf(plan).String()), append(holds, holdOf(plan, b, user))

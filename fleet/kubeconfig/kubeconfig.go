@@ -83,8 +83,8 @@ func (c *Context) find(ctx context.Context) (plan *v1beta1.RecoveryPlan, drill s
 // version changes when a plan may lead to another cluster or give other roles.
 func (c *Context) version(ctx context.Context, plan *v1beta1.RecoveryPlan) string {
 	v := fmt.Sprint(plan.UID, " ", plan.Generation)
-	if last := plan.Status.LastRun; last != nil {
-		v += " " + string(last.UID)
+	if last := plan.Status.LastRun(); last != nil {
+		v += fmt.Sprint(" ", last.Name, " ", last.FinishedAt.Unix())
 	}
 	if active := plan.Status.Active; active != nil {
 		standby := &v1beta1.RecoveryPlan{} // it has the roles; if it cannot be read, the credentials are renewed

@@ -12,16 +12,16 @@ import (
 // evidence. The longest path applies. Every change of a field without a rule counts, so a new field is protected
 // until someone decides otherwise.
 var weakens = map[string]func(Change) bool{
-	"spec.cluster.managementCluster": always,
-	"spec.cluster.name":              always,
-	"spec.cluster.nameInGit":         always,
-	"spec.drill.egress":              always,
-	"spec.drill.overrides":           always,
-	"spec.check.images":              always,
-	"spec.failover":                  always,
-	"spec.source.promotedFrom":       always,
-	"spec.source.verify":             always,
-	"spec.teardown":                  always,
+	"spec.cluster.managementClusterSecretRef": always,
+	"spec.cluster.name":                       always,
+	"spec.cluster.nameInGit":                  always,
+	"spec.drill.egress":                       always,
+	"spec.drill.overrides":                    always,
+	"spec.check.images":                       always,
+	"spec.failover":                           always,
+	"spec.source.promotedFrom":                always,
+	"spec.source.verify":                      always,
+	"spec.teardown":                           always,
 
 	"spec.after":                drops,
 	"spec.drill":                drops,

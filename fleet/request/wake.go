@@ -71,7 +71,7 @@ func RecordOf(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) 
 // clusterOf returns the Cluster of a plan; nil if there is none. This is unknown if the user cannot
 // read it, or if it is on another management cluster. The run checks it then.
 func clusterOf(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) (cluster *clusterv1.Cluster, known bool) {
-	if plan.Spec.Cluster.ManagementCluster != nil {
+	if plan.Spec.Cluster.ManagementClusterSecretRef != nil {
 		return nil, false
 	}
 	cluster = &clusterv1.Cluster{}

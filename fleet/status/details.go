@@ -2,7 +2,6 @@ package status
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
@@ -29,16 +28,13 @@ func (c *Cluster) Details() Details {
 	s := &c.plan.Status
 	d := Details{Spec: &c.plan.Spec, Rebuilt: c.rebuilt, Points: s.Points}
 	d.Sleeps = slices.ContainsFunc(c.schedules, func(s *schedule) bool { return s.object.Spec.Teardown != nil })
-	d.Provider, _, _ = strings.Cut(s.Infrastructure, ".")
 	if s.Check != nil {
 		d.NextCommit = s.Check.Commit
 	}
 	if c.live == nil {
 		return d
 	}
-	if kind := c.live.Spec.InfrastructureRef.Kind; kind != "" {
-		d.Provider = kind
-	}
+	d.Provider = c.live.Spec.InfrastructureRef.Kind
 	if plane := c.live.Status.ControlPlane; plane != nil {
 		for _, v := range plane.Versions {
 			d.Versions = append(d.Versions, v.Version)

@@ -37,7 +37,7 @@ const maxReason = 300
 // state returns the state of a plan's cluster, and the reason if it is Unhealthy, Unknown, or Down in an outage.
 func (x *index) state(plan *v1beta1.RecoveryPlan, runs []*v1beta1.RecoveryRun) (State, string) {
 	cluster := x.clusters[key(plan.Namespace, plan.Spec.Cluster.Name)]
-	elsewhere := plan.Spec.Cluster.ManagementCluster != nil
+	elsewhere := plan.Spec.Cluster.ManagementClusterSecretRef != nil
 	deleting := slices.ContainsFunc(runs, func(r *v1beta1.RecoveryRun) bool { return deletes(r, plan.Name) })
 	policy := x.outages[key(plan.Namespace, plan.Name)]
 	switch {

@@ -127,8 +127,8 @@ func (o *Overview) Find(namespace, plan string) *Cluster {
 
 func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 	c := Cluster{
-		Namespace: plan.Namespace, Plan: plan.Name, Name: plan.Spec.Cluster.Name, LastRun: plan.Status.LastRun,
-		LastDrill: recovery.LastDrill(plan), Objective: plan.Spec.Objective.RecoveryTime,
+		Namespace: plan.Namespace, Plan: plan.Name, Name: plan.Spec.Cluster.Name, LastRun: plan.Status.LastRun(),
+		LastDrill: plan.Status.LastProof(), Objective: plan.Spec.Objective.RecoveryTime,
 		PolicyProblem: x.limited[key(plan.Namespace, plan.Name)], plan: plan, schedules: x.schedulesOf(plan), holds: x.holdsOf(plan),
 	}
 	record := x.records[key(plan.Namespace, c.Name)]
@@ -185,7 +185,7 @@ func (c *Cluster) Problem() string {
 		return "rebuilt from recovery point " + c.Point + ", not from Git"
 	case c.Recoverable == metav1.ConditionFalse && len(c.Blockers) > 0:
 		return c.whyUnrecoverable()
-	case !c.busy() && c.LastRun != nil && c.LastRun.Result == v1beta1.ResultFailed && c.LastRun.Outcome != v1beta1.DrillInterrupted:
+	case !c.busy() && c.LastRun != nil && c.LastRun.Result == v1beta1.ResultFailed:
 		return fmt.Sprintf("the last %s failed", strings.ToLower(string(c.LastRun.Operation)))
 	}
 	return c.PolicyProblem
@@ -240,8 +240,7 @@ func (c *Cluster) RecoveryTime() time.Duration {
 	if c.LastDrill == nil {
 		return 0
 	}
-	took, _ := time.ParseDuration(c.LastDrill.RecoveryTime) // 0 if it was not measured
-	return took
+	return c.LastDrill.RecoveryTime.Duration
 }
 
 // MissedObjective reports whether that took longer than the objective of the plan.

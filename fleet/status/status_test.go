@@ -101,7 +101,7 @@ func TestBuild(t *testing.T) {
 		}}, "Down, tomorrow 08:00, "},
 		"from a point, and drilled since": {changes{func(in *objects) {
 			recordOf(in).Incarnation.Rebuilt = &v1beta1.RebuiltCluster{Point: "p"}
-			in.Plans[0].Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationDrill, Result: v1beta1.ResultSucceeded}
+			in.Plans[0].Status.LastRuns = []v1beta1.LastRun{{Operation: v1beta1.OperationDrill, Result: v1beta1.ResultSucceeded}}
 		}}, "!Up, today 20:00, rebuilt from recovery point p, not from Git"},
 		"GitOps is suspended": {changes{suspended(v1beta1.SuspendedCluster{Message: "no fix"})},
 			"!Up, today 20:00, GitOps is suspended at commit c0ffee of a recovery point; no fix"},
@@ -153,7 +153,7 @@ func TestBuild(t *testing.T) {
 		"frozen without an end":        {changes{down, held("dev", 0, automatic)}, "Down, , held: demo"},
 		"failed over from a point": {changes{down, func(in *objects) {
 			in.Plans[0].Status.Active = &v1beta1.ActiveStatus{Plan: "spare"}
-			in.Plans[0].Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationFailover, Result: v1beta1.ResultSucceeded, Point: "p"}
+			in.Plans[0].Status.LastRuns = []v1beta1.LastRun{{Operation: v1beta1.OperationFailover, Result: v1beta1.ResultSucceeded, Point: "p"}}
 		}}, "Down, , failed over to plan spare, from recovery point p"},
 		"failed over": {changes{down, func(in *objects) {
 			in.Plans[0].Status.Active = &v1beta1.ActiveStatus{Plan: "spare"}
@@ -183,7 +183,7 @@ func TestBuild(t *testing.T) {
 		}}, "!Unhealthy, today 20:00, its rebuild r failed"},
 		"a drill failed": {changes{func(in *objects) {
 			recordOf(in).FailedCommit = &v1beta1.FailedCommit{Run: "r", ClusterUID: "copy"}
-			in.Plans[0].Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationDrill, Result: v1beta1.ResultFailed}
+			in.Plans[0].Status.LastRuns = []v1beta1.LastRun{{Operation: v1beta1.OperationDrill, Result: v1beta1.ResultFailed}}
 		}}, "!Up, today 20:00, the last drill failed"},
 		"an outage":                    {changes{outage("dev-eu")}, "!Unhealthy, today 20:00, failover policy watch reports an outage"},
 		"an outage of another cluster": {changes{outage("spare")}, "Up, today 20:00, "},
@@ -200,7 +200,7 @@ func TestBuild(t *testing.T) {
 			"!Up, today 20:00, marked as compromised; when the repository is clean: refloat cluster release dev"},
 		"no right to list clusters": {changes{down, func(in *objects) { in.Hidden = []string{"clusters"} }}, "Unknown, , cannot list clusters"},
 		"elsewhere": {changes{down, func(in *objects) {
-			in.Plans[0].Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{}
+			in.Plans[0].Spec.Cluster.ManagementClusterSecretRef = &v1beta1.LocalSecretReference{}
 		}}, "Unknown, , it is on another management cluster"},
 		"restored and still paused": {changes{func(in *objects) {
 			in.Clusters[0].Spec.Paused = new(true)

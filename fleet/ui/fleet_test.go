@@ -59,12 +59,14 @@ func (f *fleet) plan(name, tier string, up bool, took, ago time.Duration) *v1bet
 	p.Status.Conditions = condition(v1beta1.ConditionRecoverable, metav1.ConditionTrue)
 	p.Status.Check = &v1beta1.CheckStatus{CheckedAt: &metav1.Time{Time: now}}
 	if took > 0 {
-		p.Status.LastDrill = &v1beta1.LastRun{
-			Name: name + "-drill", Operation: v1beta1.OperationDrill, Result: v1beta1.ResultSucceeded, RecoveryTime: took.String(), FinishedAt: metav1.NewTime(now.Add(-ago)),
-		}
+		p.Status.LastRuns = []v1beta1.LastRun{{
+			Proves: true,
+			Name:   name + "-drill", Operation: v1beta1.OperationDrill, Result: v1beta1.ResultSucceeded, RecoveryTime: metav1.Duration{Duration: took}, FinishedAt: metav1.NewTime(now.Add(-ago)),
+		}}
 	}
 	if up {
 		cluster := add(f, name, &clusterv1.Cluster{Spec: clusterv1.ClusterSpec{Paused: new(false)}})
+		cluster.Spec.InfrastructureRef.Kind = "AWSCluster"
 		cluster.Status.ControlPlane = &clusterv1.ClusterControlPlaneStatus{Versions: []clusterv1.StatusVersion{{Version: "v1.36.3"}}}
 		cluster.Status.Conditions = condition(clusterv1.ClusterAvailableCondition, metav1.ConditionTrue)
 	}
@@ -139,7 +141,7 @@ func (f *fleet) nightly(p *v1beta1.RecoveryPlan) {
 	commit := strings.Repeat("a405b39113", 4)
 	p.Spec.HourlyPrice, p.Spec.After = "1.20 EUR", []v1beta1.PlanReference{{Name: "qa"}}
 	p.Spec.Access = []v1beta1.GroupAccess{{Group: "platform", ClusterRole: "admin"}, {Group: "developers", ClusterRole: "edit", Namespaces: []string{"shop", "search"}}}
-	p.Status.Infrastructure, p.Status.Check.Commit = "AWSCluster.infrastructure.cluster.x-k8s.io", strings.Repeat("7be01c55d2", 4)
+	p.Status.Check.Commit = strings.Repeat("7be01c55d2", 4)
 	record := add(f, p.Name, &v1beta1.ClusterRecord{})
 	record.Spec.Incarnation.Rebuilt = &v1beta1.RebuiltCluster{Commit: commit, At: metav1.NewTime(now.Add(-6 * time.Hour))}
 	for night := range 5 {

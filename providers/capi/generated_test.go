@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
@@ -24,7 +25,7 @@ func (w *world) changeInfrastructure(t *testing.T, fields string) *template.Mani
 	m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	live, more := &unstructured.Unstructured{}, map[string]any{}
 	for _, src := range m.Sources() {
-		if src.Object.GroupVersionKind().GroupKind().String() == m.Infrastructure() {
+		if src.Object.GetKind() == nested.String(m.Cluster.Object.Object, "spec", "infrastructureRef", "kind") {
 			live.SetGroupVersionKind(src.Object.GroupVersionKind())
 			err = errors.Join(err, w.Store.Get(t.Context(), types.NamespacedName{Namespace: "fleet", Name: src.Object.GetName()}, live))
 		}

@@ -81,7 +81,8 @@ func clusterCreatable(ctx context.Context, s *Subject) error {
 // freed returns what is deleted before the new cluster is created, on the same management cluster.
 func freed(s *Subject) proof.Deletion {
 	run := s.run
-	if !equality.Semantic.DeepEqual(recovery.OutgoingPlan(run).Cluster.ManagementCluster, run.Status.Pinned.Plan.Cluster.ManagementCluster) {
+	oldManagement := recovery.OutgoingPlan(run).Cluster.ManagementClusterSecretRef
+	if !equality.Semantic.DeepEqual(oldManagement, run.Status.Pinned.Plan.Cluster.ManagementClusterSecretRef) {
 		return nil
 	}
 	return s.deletion

@@ -87,9 +87,7 @@ func secretsOf(plan v1beta1.RecoveryPlanSpec) (all []planSecret) {
 		}
 	}
 	login := []string{"password", "bearerToken", "ca.crt", "caFile"}
-	if m := plan.Cluster.ManagementCluster; m != nil {
-		add(&m.KubeConfig.SecretRef, "spec.cluster.managementCluster", secret.KubeconfigDataName)
-	}
+	add(plan.Cluster.ManagementClusterSecretRef, "spec.cluster.managementClusterSecretRef", secret.KubeconfigDataName)
 	for _, m := range plan.DependencyMirrors {
 		add(m.SecretRef, "spec.dependencyMirrors", login...)
 	}
@@ -100,9 +98,7 @@ func secretsOf(plan v1beta1.RecoveryPlanSpec) (all []planSecret) {
 	for _, m := range plan.Source.Mirrors {
 		add(m.SecretRef, "spec.source.mirrors")
 	}
-	if a := plan.Verify.Attestation; a != nil {
-		add(&a.SecretRef, "spec.verify.attestation")
-	}
+	add(plan.Verify.AttestationSecretRef, "spec.verify.attestationSecretRef")
 	if f := plan.Failover; f != nil {
 		if f.Fence.Hook != nil {
 			add(f.Fence.Hook.SecretRef, "spec.failover")

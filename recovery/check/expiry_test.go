@@ -48,7 +48,7 @@ func TestExpiring(t *testing.T) {
 	plan.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"}
 	plan.Spec.DependencyMirrors = []v1beta1.Mirror{{SecretRef: &v1beta1.LocalSecretReference{Name: "missing"}}}
 	plan.Spec.Source.Verify = &v1beta1.GitVerification{SecretRef: v1beta1.LocalSecretReference{Name: "signers"}}
-	plan.Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}}}
+	plan.Spec.Cluster.ManagementClusterSecretRef = &v1beta1.LocalSecretReference{Name: "far"}
 	plan.Spec.Failover = &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{SecretRef: &v1beta1.LocalSecretReference{Name: "hook"}}, {SecretRef: &v1beta1.LocalSecretReference{Name: "rotated"}}}}
 	s := &Subject{Checker: &Checker{Access: &access.Access{Reader: reader}}, run: rebuildOf(plan), now: march(2030)}
 	s.Manifests = &rendering.Result{Rendered: &engine.Rendered{

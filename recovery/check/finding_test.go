@@ -101,14 +101,14 @@ func TestFindings(t *testing.T) {
 		plan := &v1beta1.RecoveryPlan{}
 		plan.Spec.Check.MaxDrillAge = &metav1.Duration{Duration: maxAge}
 		if ago > 0 {
-			plan.Status.LastDrill = &v1beta1.LastRun{FinishedAt: metav1.NewTime(now.Add(-ago))}
+			plan.Status.LastRuns = []v1beta1.LastRun{{Proves: true, FinishedAt: metav1.NewTime(now.Add(-ago))}}
 		}
 		return drilledLately(plan, now)
 	}
-	recovered := func(took string, objective time.Duration) []Finding {
+	recovered := func(took, objective time.Duration) []Finding {
 		plan := &v1beta1.RecoveryPlan{}
 		plan.Spec.Objective.RecoveryTime = &metav1.Duration{Duration: objective}
-		plan.Status.LastDrill = &v1beta1.LastRun{RecoveryTime: took}
+		plan.Status.LastRuns = []v1beta1.LastRun{{Proves: true, RecoveryTime: metav1.Duration{Duration: took}}}
 		return recoveredInTime(t.Context(), &Subject{plan: plan})
 	}
 	offered := []string{"v1.35.1", "v1.36.3"}
@@ -136,9 +136,9 @@ func TestFindings(t *testing.T) {
 		"drilled long ago":   {drilled(24*time.Hour, 73*time.Hour), []string{"Warning the last rebuild or drill that succeeded was 3 days ago, and spec.check.maxDrillAge is 24h"}},
 		"drilled in time":    {drilled(24*time.Hour, 24*time.Hour), nil},
 		"no drills required": {drilled(0, 9000*time.Hour), nil},
-		"slow":               {recovered("61m", time.Hour), []string{"Warning the last recovery took 1h1m, longer than the objective of 1h"}},
-		"in time":            {recovered("1h", time.Hour), nil},
-		"no objective":       {recovered("1h", 0), nil},
+		"slow":               {recovered(61*time.Minute, time.Hour), []string{"Warning the last recovery took 1h1m, longer than the objective of 1h"}},
+		"in time":            {recovered(time.Hour, time.Hour), nil},
+		"no objective":       {recovered(time.Hour, 0), nil},
 	} {
 		var v verdict.Verdict
 		addTo(&v, test.found)

@@ -8,7 +8,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
@@ -39,7 +38,7 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 
 // drilledLately warns if the last rebuild or drill that succeeded is older than the plan allows.
 func drilledLately(plan *v1beta1.RecoveryPlan, now time.Time) []Finding {
-	maxAge, last := plan.Spec.Check.MaxDrillAge, recovery.LastDrill(plan)
+	maxAge, last := plan.Spec.Check.MaxDrillAge, plan.Status.LastProof()
 	switch {
 	case maxAge == nil || maxAge.Duration <= 0:
 		return nil
@@ -54,12 +53,12 @@ func drilledLately(plan *v1beta1.RecoveryPlan, now time.Time) []Finding {
 
 // recoveredInTime warns if the last recovery missed the objective of the plan.
 func recoveredInTime(_ context.Context, s *Subject) []Finding {
-	objective, last := s.plan.Spec.Objective.RecoveryTime, recovery.LastDrill(s.plan)
+	objective, last := s.plan.Spec.Objective.RecoveryTime, s.plan.Status.LastProof()
 	if objective == nil || objective.Duration <= 0 || last == nil {
 		return nil
 	}
-	took, err := time.ParseDuration(last.RecoveryTime)
-	if err != nil || took <= objective.Duration {
+	took := last.RecoveryTime.Duration
+	if took <= objective.Duration {
 		return nil
 	}
 	message := fmt.Sprintf("the last recovery took %s, longer than the objective of %s",

@@ -39,7 +39,7 @@ func (c *Checker) CheckPlan(ctx context.Context, plan *v1beta1.RecoveryPlan, sin
 	v.Deletes = s.deletion.Summary()
 	if m := s.Manifests; m != nil {
 		v.Commit, v.Objects = m.Rendered.Commit, len(m.Rendered.State)
-		v.Infrastructure, v.Volumes = m.Cluster.Infrastructure(), volumesOf(m)
+		v.Volumes = volumesOf(m)
 	}
 	return v
 }

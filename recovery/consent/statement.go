@@ -40,7 +40,7 @@ func OfPlans(from, to *v1beta1.RecoveryPlan, operation v1beta1.Operation, gracef
 	s := Statement{
 		Cluster:    from.Spec.Cluster.Name,
 		Fate:       recovery.Deleted,
-		Proof:      recovery.LastDrill(to),
+		Proof:      to.Status.LastProof(),
 		LastBackup: graceful && from.Spec.Data != nil,
 	}
 	if operation != v1beta1.OperationTeardown {

@@ -35,7 +35,7 @@ func certifying(t *testing.T, w *world) *attestation.VerifyingKey {
 	w.plan(func(p *v1beta1.RecoveryPlan) {
 		p.Spec.Verify = v1beta1.VerifyPolicy{
 			Thorough: true, StableFor: &metav1.Duration{Duration: 30 * time.Second},
-			Attestation: &v1beta1.AttestationPolicy{SecretRef: v1beta1.LocalSecretReference{Name: "signing"}},
+			AttestationSecretRef: &v1beta1.LocalSecretReference{Name: "signing"},
 		}
 	})
 	verifying, err := attestation.ParseVerifyingKey(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: public}))
@@ -98,7 +98,7 @@ func TestSigningKeyIsCheckedBeforeAnythingIsDestroyed(t *testing.T) {
 	}{
 		"another field": {func(s *corev1.Secret) { s.Data = map[string][]byte{"tls.key": nil} }, "has no key key.pem"},
 		"no key":        {func(s *corev1.Secret) { s.Data[access.SigningKeyField] = []byte("canary") }, "not in PEM form"},
-		"no Secret":     {nil, "Secret fleet/signing (spec.verify.attestation.secretRef) does not exist"},
+		"no Secret":     {nil, "Secret fleet/signing (spec.verify.attestationSecretRef) does not exist"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)

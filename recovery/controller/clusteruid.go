@@ -32,8 +32,8 @@ const remoteTimeout = 5 * time.Second
 func clusterUID(a *access.Access, cached client.Reader) func(context.Context, *v1beta1.RecoveryPlan) (types.UID, error) {
 	var mu sync.Mutex
 	type place struct {
-		namespace string
-		v1beta1.ManagementCluster
+		namespace  string
+		kubeconfig v1beta1.LocalSecretReference
 	}
 	type failure struct {
 		at  time.Time
@@ -42,12 +42,12 @@ func clusterUID(a *access.Access, cached client.Reader) func(context.Context, *v
 	cluster := capi.ClusterMetadata(a.Client.RESTMapper())
 	failed := map[place]failure{}
 	return func(ctx context.Context, plan *v1beta1.RecoveryPlan) (types.UID, error) {
-		if plan.Spec.Cluster.ManagementCluster == nil {
+		if plan.Spec.Cluster.ManagementClusterSecretRef == nil {
 			found := cluster.DeepCopy()
 			err := cached.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, found)
 			return found.UID, client.IgnoreNotFound(err)
 		}
-		at := place{plan.Namespace, *plan.Spec.Cluster.ManagementCluster}
+		at := place{plan.Namespace, *plan.Spec.Cluster.ManagementClusterSecretRef}
 		mu.Lock()
 		last := failed[at]
 		mu.Unlock()

@@ -36,9 +36,7 @@ func (w *world) abroad() {
 
 // madeElsewhere puts the cluster of a plan there.
 func madeElsewhere(p *v1beta1.RecoveryPlan) {
-	p.Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{
-		KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}},
-	}
+	p.Spec.Cluster.ManagementClusterSecretRef = &v1beta1.LocalSecretReference{Name: "far"}
 }
 
 // dial replaces the connection by kubeconfig, which names the management cluster.
@@ -100,7 +98,7 @@ func TestClusterUID(t *testing.T) {
 	if there, err := uidOf(t.Context(), plan); there == "" || err != nil {
 		t.Errorf("a minute later: %q, %v", there, err)
 	}
-	plan.Spec.Cluster.ManagementCluster = nil
+	plan.Spec.Cluster.ManagementClusterSecretRef = nil
 	if there, err := uidOf(t.Context(), plan); there != "" || err != nil {
 		t.Errorf("here: %q, %v", there, err)
 	}

@@ -27,7 +27,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi/template"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -100,8 +99,8 @@ func breakages() map[string]breakage {
 		"credentials are gone": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"} },
 			world: probing(dead), status: "False", found: []string{"Secrets"}, says: "spec.source.secretRef"},
 		"the signing key is gone": {plan: func(p *v1beta1.RecoveryPlan) {
-			p.Spec.Verify.Attestation = &v1beta1.AttestationPolicy{SecretRef: v1beta1.LocalSecretReference{Name: "key"}}
-		}, status: "False", found: []string{"Secrets"}, says: "spec.verify.attestation.secretRef"},
+			p.Spec.Verify.AttestationSecretRef = &v1beta1.LocalSecretReference{Name: "key"}
+		}, status: "False", found: []string{"Secrets"}, says: "spec.verify.attestationSecretRef"},
 		"Git is dead": {world: func(w *world) {
 			probing(dead)(w)
 			failing(&manifests.UnreachableError{URL: url, Reason: "no route to host", Why: manifests.NoAnswer})(w)
@@ -311,7 +310,7 @@ func TestEvaluationsByTheClock(t *testing.T) {
 	if w.engine.renderings != before+3 {
 		t.Error("it is not looked again after a run")
 	}
-	if last := w.planned().Status.LastDrill; last == nil || last.Name != "run" {
+	if last := w.planned().Status.LastProof(); last == nil || last.Name != "run" {
 		t.Errorf("last drill %+v", last)
 	}
 	w.clock.Step(time.Second)
@@ -351,7 +350,7 @@ func TestEvaluationWhileOthersWrite(t *testing.T) {
 		plan.Generation++
 		plan.Spec.State[0].Path = "elsewhere"
 		w.must(w.store.Store.Update(t.Context(), plan))
-		plan.Status.LastRun = &v1beta1.LastRun{Name: "other", FinishedAt: metav1.NewTime(w.clock.Now().Add(-time.Hour))}
+		plan.Status.LastRuns = []v1beta1.LastRun{{Name: "other", FinishedAt: metav1.NewTime(w.clock.Now().Add(-time.Hour))}}
 		w.must(w.store.Store.Status().Update(t.Context(), plan))
 		return nil
 	}
@@ -360,8 +359,8 @@ func TestEvaluationWhileOthersWrite(t *testing.T) {
 	}
 	plan := w.planned()
 	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
-	if c == nil || plan.Generation == c.ObservedGeneration || plan.Status.LastRun == nil {
-		t.Fatalf("generation %d, %+v, last run %+v", plan.Generation, c, plan.Status.LastRun)
+	if c == nil || plan.Generation == c.ObservedGeneration || plan.Status.LastRun() == nil {
+		t.Fatalf("generation %d, %+v, last run %+v", plan.Generation, c, plan.Status.LastRun())
 	}
 	w.evaluate()
 	if c := meta.FindStatusCondition(w.planned().Status.Conditions, v1beta1.ConditionRecoverable); c.ObservedGeneration != plan.Generation || w.engine.asked.StatePaths[0] != "elsewhere" {
@@ -383,26 +382,6 @@ func TestEvaluationOnRequest(t *testing.T) {
 		}
 		if want := []int{0, 3, 3, 6}[i]; w.engine.renderings != want {
 			t.Errorf("request %d: %d renderings, want %d", i, w.engine.renderings, want)
-		}
-	}
-}
-
-// TestLastDrill checks that the last proof is kept after runs that prove nothing.
-func TestLastDrill(t *testing.T) {
-	drill := &v1beta1.LastRun{Name: "drill", Operation: v1beta1.OperationDrill, Result: v1beta1.ResultSucceeded}
-	for name, test := range map[string]struct {
-		last, known *v1beta1.LastRun
-		want        string
-	}{
-		"none":       {},
-		"a drill":    {last: drill, want: "drill"},
-		"a rebuild":  {last: &v1beta1.LastRun{Name: "rebuild", Operation: v1beta1.OperationRebuild, Result: v1beta1.ResultSucceeded}, known: drill, want: "rebuild"},
-		"a failure":  {last: &v1beta1.LastRun{Name: "rebuild", Operation: v1beta1.OperationRebuild, Result: v1beta1.ResultFailed}, known: drill, want: "drill"},
-		"a teardown": {last: &v1beta1.LastRun{Name: "teardown", Operation: v1beta1.OperationTeardown, Result: v1beta1.ResultSucceeded}, known: drill, want: "drill"},
-	} {
-		got := recovery.LastDrill(&v1beta1.RecoveryPlan{Status: v1beta1.RecoveryPlanStatus{LastRun: test.last, LastDrill: test.known}})
-		if (got == nil) != (test.want == "") || got != nil && got.Name != test.want {
-			t.Errorf("%s: %+v, want %s", name, got, test.want)
 		}
 	}
 }

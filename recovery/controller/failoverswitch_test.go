@@ -57,7 +57,7 @@ func TestSwitchFails(t *testing.T) {
 func byDirectory(p *v1beta1.RecoveryPlan) {
 	p.Spec.Failover = &v1beta1.PlanFailover{
 		Fence:  v1beta1.FencePolicy{Method: v1beta1.FenceHook, Hook: &v1beta1.Hook{URL: "https://power.example.com/off"}},
-		Switch: []v1beta1.SwitchHook{{Name: "dns", Apply: &v1beta1.SwitchDirectory{Path: "dns/${CLUSTER_NAME}"}}},
+		Switch: []v1beta1.SwitchHook{{Name: "dns", Apply: "dns/${CLUSTER_NAME}"}},
 	}
 }
 

@@ -233,7 +233,7 @@ func kindsOf(all []report.Deviation) string {
 func TestTeardownNeedsTheSigningKey(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1beta1.RecoveryPlan) {
-		p.Spec.Verify.Attestation = &v1beta1.AttestationPolicy{SecretRef: v1beta1.LocalSecretReference{Name: "key"}}
+		p.Spec.Verify.AttestationSecretRef = &v1beta1.LocalSecretReference{Name: "key"}
 	})
 	w.existing(earlier)
 	w.requestRun("run", v1beta1.OperationTeardown)

@@ -265,7 +265,7 @@ func TestFallback(t *testing.T) {
 		w.verifiedAndDown()
 		bad := w.breakCommit()
 		run := w.fallsBack(w.start("run", v1beta1.OperationRebuild, w.scheduled), bad[:12]+` by \w.*state/all.yaml`)
-		if last := w.planNow().Status.LastRun; last.Point != run.Status.Pinned.Point {
+		if last := w.planNow().Status.LastRun(); last.Point != run.Status.Pinned.Point {
 			t.Errorf("the plan has %+v", last)
 		}
 		if notes := w.report(run).Notes; len(notes) == 0 || !strings.Contains(notes[0], bad[:12]) {

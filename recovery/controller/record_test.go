@@ -11,7 +11,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/recovery"
 )
 
 func recordOf(cluster string) *v1beta1.ClusterRecord {
@@ -108,8 +107,8 @@ func TestHistoryFollowsTheActiveCluster(t *testing.T) {
 	w.succeeds("over")
 	standby, err := w.r.PlanNamed(t.Context(), namespace, "other")
 	w.must(err)
-	if proof := recovery.LastDrill(standby); proof == nil || proof.Name != "over" || recovery.LastDrill(w.planned()) != nil {
-		t.Errorf("the standby has the proof %+v, and the primary %+v", proof, recovery.LastDrill(w.planned()))
+	if proof := standby.Status.LastProof(); proof == nil || proof.Name != "over" || w.planned().Status.LastProof() != nil {
+		t.Errorf("the standby has the proof %+v, and the primary %+v", proof, w.planned().Status.LastProof())
 	}
 
 	plan := w.planned()

@@ -79,7 +79,7 @@ func TestKeptDrillDoesNotHideLaterRuns(t *testing.T) {
 	w.requestRun("night", v1beta1.OperationTeardown)
 	w.succeeds("night")
 	w.succeeds("drill")
-	if s := w.planned().Status; s.LastRun.Name != "night" || s.LastDrill == nil || s.LastDrill.Name != "drill" {
-		t.Errorf("last run %+v, last drill %+v", s.LastRun, s.LastDrill)
+	if s := w.planned().Status; s.LastRun().Name != "night" || s.LastProof() == nil || s.LastProof().Name != "drill" {
+		t.Errorf("last run %+v, last drill %+v", s.LastRun(), s.LastProof())
 	}
 }

@@ -89,7 +89,7 @@ func TestPreflightDestroysNothing(t *testing.T) {
 			}
 			plan := &v1beta1.RecoveryPlan{}
 			w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-			if plan.Status.LastRun == nil || plan.Status.LastRun.Name != "run" || meta.IsStatusConditionFalse(plan.Status.Conditions, v1beta1.ConditionReady) == test.silent {
+			if plan.Status.LastRun() == nil || plan.Status.LastRun().Name != "run" || meta.IsStatusConditionFalse(plan.Status.Conditions, v1beta1.ConditionReady) == test.silent {
 				t.Errorf("plan status %+v", plan.Status)
 			}
 		})

@@ -159,7 +159,7 @@ func (w *world) uidOfOutgoing(ctx context.Context, c client.Client, run *v1beta1
 		from, _ := record.Outgoing(plan.Name, active, run.Spec.Failover.To.Name)
 		_ = c.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: from}, plan) // the run reports what is wrong
 	}
-	if plan.Spec.Cluster.ManagementCluster != nil && w.far != nil {
+	if plan.Spec.Cluster.ManagementClusterSecretRef != nil && w.far != nil {
 		c = w.far.Store
 	}
 	cluster := &clusterv1.Cluster{}

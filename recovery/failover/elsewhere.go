@@ -11,15 +11,15 @@ import (
 
 // ManagedBy returns the management cluster of one of the run's clusters, and its pinned UID; nil is
 // the one that has the run. The two clusters of a failover can have different ones.
-func ManagedBy(run *v1beta1.RecoveryRun, cluster string) (named *v1beta1.ManagementCluster, pinned types.UID) {
+func ManagedBy(run *v1beta1.RecoveryRun, cluster string) (named *v1beta1.LocalSecretReference, pinned types.UID) {
 	p := run.Status.Pinned
 	if p == nil {
 		return nil, ""
 	}
 	if f := run.Status.Failover; f != nil && cluster == f.From.Cluster {
-		return p.FromPlan.Cluster.ManagementCluster, f.FromManagementUID
+		return p.FromPlan.Cluster.ManagementClusterSecretRef, f.FromManagementUID
 	}
-	return p.Plan.Cluster.ManagementCluster, p.ManagementUID
+	return p.Plan.Cluster.ManagementClusterSecretRef, p.ManagementUID
 }
 
 // lookElsewhere is how often to check another management cluster, where nothing is watched.

@@ -38,7 +38,7 @@ func withoutDrillURL(policy *v1beta1.PlanFailover) (fields []string) {
 		fields = append(fields, "spec.failover.fence")
 	}
 	for i, s := range policy.Switch {
-		if s.Apply == nil && s.DrillURL == "" {
+		if s.Apply == "" && s.DrillURL == "" {
 			fields = append(fields, fmt.Sprintf("spec.failover.switch[%d]", i))
 		}
 	}

@@ -23,7 +23,7 @@ func PlansServedBy(cluster string) client.ListOption {
 
 // PlansElsewhere selects the plans that name a management cluster.
 func PlansElsewhere() client.ListOption {
-	return inServer(fields.OneTermNotEqualSelector("spec.cluster.managementCluster.kubeConfig.secretRef.name", ""))
+	return inServer(fields.OneTermNotEqualSelector("spec.cluster.managementClusterSecretRef.name", ""))
 }
 
 // fieldLinked is only in caches.

@@ -17,7 +17,7 @@ import (
 func TestNotice(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
-		s.Teardown.Notice = v1beta1.TeardownNotice{Before: &metav1.Duration{Duration: 15 * time.Minute}}
+		s.Teardown.Notice = &metav1.Duration{Duration: 15 * time.Minute}
 	})
 	found := func() []notifications.Event {
 		plans := &v1beta1.RecoveryPlanList{}

@@ -28,13 +28,13 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Recoverable")].status
       name: Recoverable
       type: string
-    - jsonPath: .status.lastRun.name
+    - jsonPath: .status.lastRuns[0].name
       name: Last run
       type: string
-    - jsonPath: .status.lastRun.result
+    - jsonPath: .status.lastRuns[0].result
       name: Result
       type: string
-    - jsonPath: .status.lastRun.recoveryTime
+    - jsonPath: .status.lastRuns[0].recoveryTime
       name: Recovery time
       type: string
     - jsonPath: .status.active.plan
@@ -288,34 +288,19 @@ spec:
                     - Rotate
                     - Keep
                     type: string
-                  managementCluster:
+                  managementClusterSecretRef:
                     description: |-
-                      ManagementCluster is the management cluster to create the cluster on. The default is the one
-                      that has this plan. The namespace there has the same name.
+                      ManagementClusterSecretRef names a Secret with the kubeconfig of the management cluster to create the cluster on. The
+                      default is the one that has this plan. The namespace there has the same name. The kubeconfig is in the key value, as in
+                      Cluster API. It must include the CA of the API server, and use no exec plugin, no files and no proxy.
                     properties:
-                      kubeConfig:
-                        description: KubeConfig is the kubeconfig of the management
-                          cluster.
-                        properties:
-                          secretRef:
-                            description: |-
-                              SecretRef names a Secret in the namespace of the plan, with the kubeconfig in the key value, as
-                              in Cluster API. The kubeconfig must be self-contained: it includes the CA of the API server,
-                              and uses no exec plugin, no files and no proxy.
-                            properties:
-                              name:
-                                description: Name of the Secret.
-                                maxLength: 253
-                                minLength: 1
-                                type: string
-                            required:
-                            - name
-                            type: object
-                        required:
-                        - secretRef
-                        type: object
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
                     required:
-                    - kubeConfig
+                    - name
                     type: object
                   name:
                     description: |-
@@ -379,9 +364,10 @@ spec:
                 - path
                 type: object
                 x-kubernetes-validations:
-                - message: managementCluster cannot be added or removed later. Create
-                    another plan for the new management cluster and fail over to it
-                  rule: has(self.managementCluster) == has(oldSelf.managementCluster)
+                - message: managementClusterSecretRef cannot be added or removed later.
+                    Create another plan for the new management cluster and fail over
+                    to it
+                  rule: has(self.managementClusterSecretRef) == has(oldSelf.managementClusterSecretRef)
               data:
                 description: |-
                   Data makes runs take a last backup before they delete the cluster, and restore it in the next one. They
@@ -756,20 +742,14 @@ spec:
                         a URL or applies a directory.
                       properties:
                         apply:
-                          description: Apply is a directory to apply to the management
-                            cluster, instead of url.
-                          properties:
-                            path:
-                              description: |-
-                                Path of the directory. The path and the manifests can use ${CLUSTER_NAME}, the name of the
-                                cluster that takes over. The manifests can also use ${NAMESPACE}. Refloat applies the objects
-                                to the namespace of the plan. Its service account needs the right to create and patch them.
-                              maxLength: 1024
-                              minLength: 1
-                              type: string
-                          required:
-                          - path
-                          type: object
+                          description: |-
+                            Apply is a directory with manifests to apply to the management cluster, such as DNSEndpoints, instead of url. It is read
+                            from the repository of the plan that takes over. The path and the manifests can use ${CLUSTER_NAME}, the name of that
+                            plan's cluster. The manifests can also use ${NAMESPACE}. Refloat applies the objects to the namespace of the plan. Its
+                            service account needs the right to create and patch them.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
                         drillURL:
                           description: |-
                             DrillURL is called instead of url when a drill rehearses the failover, with the same Secret and timeout.
@@ -1491,25 +1471,18 @@ spec:
                 description: Verify configures the comparison of the new cluster with
                   the repository.
                 properties:
-                  attestation:
-                    description: Attestation signs the final report of each run, so
-                      that others can check it with the public key.
+                  attestationSecretRef:
+                    description: |-
+                      AttestationSecretRef names a Secret whose key.pem signs the final report of each run, so that others can check it with
+                      the public key. It is an unencrypted private key in PEM (PKCS #8): Ed25519 or ECDSA P-256.
                     properties:
-                      secretRef:
-                        description: |-
-                          SecretRef names a Secret in the namespace of the plan. Its key.pem is an unencrypted private
-                          key in PEM (PKCS #8): Ed25519 or ECDSA P-256.
-                        properties:
-                          name:
-                            description: Name of the Secret.
-                            maxLength: 253
-                            minLength: 1
-                            type: string
-                        required:
-                        - name
-                        type: object
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
                     required:
-                    - secretRef
+                    - name
                     type: object
                   checks:
                     description: |-
@@ -1819,39 +1792,6 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
-                  history:
-                    description: |-
-                      History lists the checks that changed the result, the oldest first. Unknown results are
-                      left out.
-                    items:
-                      description: CheckChange is a check with another result than
-                        the one before it.
-                      properties:
-                        at:
-                          description: At is the time of the check.
-                          format: date-time
-                          type: string
-                        blockedBy:
-                          description: BlockedBy is the check that found the first
-                            blocker. It is empty if the cluster could be rebuilt.
-                          maxLength: 63
-                          type: string
-                        commit:
-                          description: Commit that was checked. It is empty if none
-                            could be rendered.
-                          maxLength: 64
-                          type: string
-                        message:
-                          description: Message is the start of the first blocker.
-                            Without one, it says until when the cluster can be rebuilt.
-                          maxLength: 320
-                          type: string
-                      required:
-                      - at
-                      type: object
-                    maxItems: 20
-                    type: array
-                    x-kubernetes-list-type: atomic
                   lastHandledRequest:
                     description: LastHandledRequest is the value of the annotation
                       refloat.dev/check that was answered last.
@@ -1906,7 +1846,9 @@ spec:
                 - since
                 type: object
               conditions:
-                description: Conditions include Ready and Recoverable.
+                description: |-
+                  Conditions include Ready and Recoverable. Runs set the first and checks the second, so each has its own
+                  observedGeneration.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1966,130 +1908,61 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
-              infrastructure:
-                description: |-
-                  Infrastructure is the kind and group of the infrastructure object of the cluster. It
-                  identifies the provider.
-                maxLength: 317
-                type: string
-              lastDrill:
-                description: LastDrill is the last rebuild or drill that succeeded.
-                properties:
-                  finishedAt:
-                    description: FinishedAt is when the run ended.
-                    format: date-time
-                    type: string
-                  lostWrites:
-                    description: LostWrites is status.data.loss of the run, or "unknown".
-                      It is empty if the run restored no data.
-                    maxLength: 64
-                    type: string
-                  name:
-                    description: Name of the run.
-                    maxLength: 253
-                    type: string
-                  operation:
-                    description: Operation of the run.
-                    enum:
-                    - Rebuild
-                    - Teardown
-                    - Drill
-                    - Failover
-                    - Failback
-                    type: string
-                  outcome:
-                    description: Outcome of a drill.
-                    enum:
-                    - Succeeded
-                    - Missed
-                    - Failed
-                    - Interrupted
-                    type: string
-                  point:
-                    description: Point is the recovery point that the run used instead
-                      of Git.
-                    maxLength: 25
-                    type: string
-                  recoveryTime:
-                    description: RecoveryTime of a rebuild or drill. It is empty for
-                      other operations.
-                    maxLength: 64
-                    type: string
-                  result:
-                    description: Result is Succeeded or Failed.
-                    maxLength: 32
-                    type: string
-                  uid:
-                    description: UID of the run, because names can be reused.
-                    type: string
-                required:
-                - finishedAt
-                - name
-                - operation
-                - result
-                type: object
-              lastRun:
-                description: LastRun is the run that finished last.
-                properties:
-                  finishedAt:
-                    description: FinishedAt is when the run ended.
-                    format: date-time
-                    type: string
-                  lostWrites:
-                    description: LostWrites is status.data.loss of the run, or "unknown".
-                      It is empty if the run restored no data.
-                    maxLength: 64
-                    type: string
-                  name:
-                    description: Name of the run.
-                    maxLength: 253
-                    type: string
-                  operation:
-                    description: Operation of the run.
-                    enum:
-                    - Rebuild
-                    - Teardown
-                    - Drill
-                    - Failover
-                    - Failback
-                    type: string
-                  outcome:
-                    description: Outcome of a drill.
-                    enum:
-                    - Succeeded
-                    - Missed
-                    - Failed
-                    - Interrupted
-                    type: string
-                  point:
-                    description: Point is the recovery point that the run used instead
-                      of Git.
-                    maxLength: 25
-                    type: string
-                  recoveryTime:
-                    description: RecoveryTime of a rebuild or drill. It is empty for
-                      other operations.
-                    maxLength: 64
-                    type: string
-                  result:
-                    description: Result is Succeeded or Failed.
-                    maxLength: 32
-                    type: string
-                  uid:
-                    description: UID of the run, because names can be reused.
-                    type: string
-                required:
-                - finishedAt
-                - name
-                - operation
-                - result
-                type: object
-              observedGeneration:
-                description: ObservedGeneration is the generation of the spec that
-                  this status is for.
-                format: int64
-                minimum: 0
-                type: integer
+              lastRuns:
+                description: LastRuns starts with the run that finished last. If that
+                  one does not prove the plan, the last one that does follows.
+                items:
+                  description: LastRun is a summary of a finished run of the plan.
+                  properties:
+                    finishedAt:
+                      description: FinishedAt is when the run ended.
+                      format: date-time
+                      type: string
+                    lostWrites:
+                      description: LostWrites is status.data.loss of the run, or "unknown".
+                        It is empty if the run restored no data.
+                      maxLength: 64
+                      type: string
+                    name:
+                      description: Name of the run.
+                      maxLength: 253
+                      type: string
+                    operation:
+                      description: Operation of the run.
+                      enum:
+                      - Rebuild
+                      - Teardown
+                      - Drill
+                      - Failover
+                      - Failback
+                      type: string
+                    point:
+                      description: Point is the recovery point that the run used instead
+                        of Git.
+                      maxLength: 25
+                      type: string
+                    proves:
+                      description: Proves is true if the run succeeded and verified
+                        a cluster of this plan. A failover proves the plan that took
+                        over.
+                      type: boolean
+                    recoveryTime:
+                      description: RecoveryTime is how long the run took to recover
+                        the cluster, if it did.
+                      type: string
+                    result:
+                      description: Result is Succeeded, Failed or, for a drill, Interrupted.
+                      maxLength: 32
+                      type: string
+                  required:
+                  - finishedAt
+                  - name
+                  - operation
+                  - result
+                  type: object
+                maxItems: 2
+                type: array
+                x-kubernetes-list-type: atomic
               points:
                 description: Points are the newest recovery points in the store, the
                   newest first. Runs can also use older ones.
@@ -2182,7 +2055,7 @@ spec:
             has(self.spec.cluster.nameInGit) && self.spec.cluster.nameInGit != self.spec.cluster.name'
     selectableFields:
     - jsonPath: .spec.cluster.name
-    - jsonPath: .spec.cluster.managementCluster.kubeConfig.secretRef.name
+    - jsonPath: .spec.cluster.managementClusterSecretRef.name
     - jsonPath: .status.active.cluster
     served: true
     storage: true

@@ -495,19 +495,15 @@ spec:
                       rule: duration(self) >= duration('0s') && duration(self) <=
                         duration('168h')
                   notice:
-                    default: {}
-                    description: Notice sets how users are notified before a teardown.
-                    properties:
-                      before:
-                        default: 15m
-                        description: Before is how long before the teardown the notice
-                          is sent. 0s disables it.
-                        type: string
-                        x-kubernetes-validations:
-                        - message: must be between 0s and 24h
-                          rule: duration(self) >= duration('0s') && duration(self)
-                            <= duration('24h')
-                    type: object
+                    default: 15m
+                    description: Notice is how long before a teardown the plan gets
+                      an Event, which notifiers send as TeardownNear. 0s disables
+                      it.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be between 0s and 24h
+                      rule: duration(self) >= duration('0s') && duration(self) <=
+                        duration('24h')
                 required:
                 - cron
                 type: object

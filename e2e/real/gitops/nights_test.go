@@ -83,7 +83,7 @@ func (b *bed) scheduled(operation v1beta1.Operation) (run *v1beta1.RecoveryRun) 
 	apply(b.t, b.management, fmt.Sprintf(`apiVersion: refloat.dev/v1beta1
 kind: RecoverySchedule
 metadata: {name: nights, namespace: default}
-spec: {planRef: {name: %s}, teardown: {cron: %q, notice: {before: 0s}}, rebuild: {cron: %q}}
+spec: {planRef: {name: %s}, teardown: {cron: %q, notice: 0s}, rebuild: {cron: %q}}
 `, plan, teardown.Format("15:04"), rebuild.Format("15:04")))
 	await(b.t, fmt.Sprint("the scheduled ", operation), func() error {
 		for _, r := range b.runs() {

@@ -80,7 +80,7 @@ func TestImage(t *testing.T) {
 
 	ok := t.Run("default values", func(t *testing.T) {
 		pod := s.install(t, "refloat-system")
-		s.rebuild(t, "-f", s.plan(t, "shop", "cluster", "management", "managementCluster: {kubeConfig: {secretRef: {name: sandbox}}}"))
+		s.rebuild(t, "-f", s.plan(t, "shop", "cluster", "management", "managementClusterSecretRef: {name: sandbox}"))
 		expect(t, inPod(t, "refloat-system", "version"), version)
 		t.Log(s.Must(inHome("check", "shop", "--now")...).Stdout)
 		user.Eventually(t, "the metrics of the plan", func(context.Context) error {

@@ -99,9 +99,9 @@ var asks = predicate.Funcs{
 	}),
 }
 
-func lastRun(plan *v1beta1.RecoveryPlan) types.UID {
-	if last := plan.Status.LastRun; last != nil {
-		return last.UID
+func lastRun(plan *v1beta1.RecoveryPlan) string {
+	if last := plan.Status.LastRun(); last != nil {
+		return last.Name
 	}
 	return ""
 }

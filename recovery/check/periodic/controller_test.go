@@ -9,7 +9,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -48,10 +47,10 @@ func TestAlertsOfPlansAreAboutMetricsThatExist(t *testing.T) {
 // TestWhatWakesAnEvaluation checks that a request, the end of a run, and its result in the plan
 // trigger a check, but not the check's own writes.
 func TestWhatWakesAnEvaluation(t *testing.T) {
-	plan := func(request string, run types.UID, checked bool) *v1beta1.RecoveryPlan {
+	plan := func(request, run string, checked bool) *v1beta1.RecoveryPlan {
 		p := &v1beta1.RecoveryPlan{}
 		p.Annotations = map[string]string{keys.AnnotationCheck: request}
-		p.Status.LastRun = &v1beta1.LastRun{UID: run}
+		p.Status.LastRuns = []v1beta1.LastRun{{Name: run}}
 		if checked {
 			p.Status.Check = &v1beta1.CheckStatus{Commit: "a"}
 		}

@@ -46,7 +46,7 @@ func (r *Reconciler) recordLedger(ctx context.Context, plan *v1beta1.RecoveryPla
 // recordClusterUID keeps the UID of a Cluster on another management cluster in its record. Commands cannot read that
 // Cluster, and the first failover of an imported one must not be refused because it names no UID.
 func (r *Reconciler) recordClusterUID(ctx context.Context, plan *v1beta1.RecoveryPlan) {
-	if plan.Spec.Cluster.ManagementCluster == nil {
+	if plan.Spec.Cluster.ManagementClusterSecretRef == nil {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, ledgerLimit)

@@ -43,8 +43,6 @@ type Verdict struct {
 	// fetched and did not render.
 	Commit, BrokenCommit string
 	Objects              int
-	// Infrastructure is the kind of the cluster's infrastructure; empty when unknown.
-	Infrastructure string
 	// Expiries are past and future dates, in any order.
 	Expiries []Expiry
 	// Approvals is nil when deleting the cluster needs no approval, or when it is unknown whether approvals count.

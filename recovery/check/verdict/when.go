@@ -13,7 +13,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery"
 )
 
 const (
@@ -105,7 +104,7 @@ func Due(plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
 // ranSince reports whether a run of the plan ended after the check. Its result may change the
 // verdict.
 func ranSince(plan *v1beta1.RecoveryPlan, checked, now time.Time) bool {
-	last := plan.Status.LastRun
+	last := plan.Status.LastRun()
 	return last != nil && last.FinishedAt.After(checked) && !last.FinishedAt.After(now)
 }
 
@@ -126,7 +125,7 @@ func Next(plan *v1beta1.RecoveryPlan, status metav1.ConditionStatus, suspended b
 	if every == 0 {
 		return time.Time{}
 	}
-	last := plan.Status.LastRun
+	last := plan.Status.LastRun()
 	awaited := last != nil && last.Operation == v1beta1.OperationRebuild && last.Result == v1beta1.ResultFailed
 	if status == metav1.ConditionUnknown || status == metav1.ConditionFalse && awaited || suspended {
 		every = min(every, unsureEvery)
@@ -150,13 +149,9 @@ func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked strin
 		Expiries:           listed(sorted(v.Expiries), now),
 		LastHandledRequest: asked,
 	}
-	if last := plan.Status.Check; last != nil {
-		r.History = last.History
-		if v.Commit == "" && len(last.Expiries) > 0 {
-			r.Expiries = last.Expiries // the manifests were not read, and alerts about their dates must stay
-		}
+	if last := plan.Status.Check; last != nil && v.Commit == "" && len(last.Expiries) > 0 {
+		r.Expiries = last.Expiries // the manifests were not read, and alerts about their dates must stay
 	}
-	r.History = withChange(r.History, v, now)
 	if next := Next(plan, v.Status(), v.Suspended, now); !next.IsZero() {
 		if e := nextBlocking(r.Expiries, now); e != nil && e.At.Time.Before(next) {
 			next = e.At.Add(time.Second) // a certificate is still valid in its last second
@@ -165,9 +160,6 @@ func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked strin
 		r.NextAt = &at
 	}
 	plan.Status.Check = r
-	if v.Infrastructure != "" {
-		plan.Status.Infrastructure = v.Infrastructure
-	}
 	meta.SetStatusCondition(&plan.Status.Conditions, v.condition(generation, now))
 	if v.Approvals == nil {
 		meta.RemoveStatusCondition(&plan.Status.Conditions, v1beta1.ConditionApprovalsTrusted)
@@ -216,7 +208,7 @@ const overdue = 2 * time.Hour
 // old, of another generation, or from before an expiry does not count. Nor do blockers that a later run has disproved.
 func Standing(plan *v1beta1.RecoveryPlan, now time.Time) (status metav1.ConditionStatus, why string) {
 	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
-	r, proof := plan.Status.Check, recovery.LastDrill(plan)
+	r, proof := plan.Status.Check, plan.Status.LastProof()
 	switch {
 	case c == nil || r == nil || r.CheckedAt == nil:
 		return metav1.ConditionUnknown, "it has not been checked yet"

@@ -40,7 +40,7 @@ func TestDue(t *testing.T) {
 	edited := func(p *v1beta1.RecoveryPlan) { p.Generation++ }
 	ran := func(at time.Time) func(*v1beta1.RecoveryPlan) {
 		return func(p *v1beta1.RecoveryPlan) {
-			p.Status.LastRun = &v1beta1.LastRun{FinishedAt: metav1.NewTime(at)}
+			p.Status.LastRuns = []v1beta1.LastRun{{FinishedAt: metav1.NewTime(at)}}
 		}
 	}
 	hooked := func(p *v1beta1.RecoveryPlan) {
@@ -118,7 +118,7 @@ func TestUnknownIsRetriedSooner(t *testing.T) {
 		}
 	}
 	down := planAt(every(time.Hour))
-	down.Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationRebuild, Result: v1beta1.ResultFailed}
+	down.Status.LastRuns = []v1beta1.LastRun{{Operation: v1beta1.OperationRebuild, Result: v1beta1.ResultFailed}}
 	if after := Next(down, metav1.ConditionFalse, false, t0).Sub(t0); after > unsureEvery {
 		t.Errorf("a schedule learns of a fix after %s", after)
 	}

@@ -102,7 +102,7 @@ func (r *Budgets) clustersDown(ctx context.Context, b *v1beta1.TeardownBudget, d
 			selects, fault := consent.BudgetSelects(b, p.Labels)
 			switch {
 			case !selects || fault != nil:
-			case p.Spec.Cluster.ManagementCluster != nil:
+			case p.Spec.Cluster.ManagementClusterSecretRef != nil:
 				far = append(far, p.DeepCopy())
 			default:
 				replaced[p.Spec.Cluster.Name] = replaced[p.Spec.Cluster.Name] || isReplaced(p)
@@ -136,11 +136,11 @@ func isReplaced(p *v1beta1.RecoveryPlan) bool {
 // downElsewhere adds the clusters on other management clusters. What cannot be read counts as down.
 // A management cluster that did not answer is not asked again.
 func (r *Budgets) downElsewhere(ctx context.Context, plans []*v1beta1.RecoveryPlan, down map[string]bool) error {
-	lost := map[v1beta1.ManagementCluster]bool{}
+	lost := map[v1beta1.LocalSecretReference]bool{}
 	for _, plan := range plans {
 		cluster := plan.Spec.Cluster.Name
 		down[cluster] = true
-		at := *plan.Spec.Cluster.ManagementCluster
+		at := *plan.Spec.Cluster.ManagementClusterSecretRef
 		if lost[at] {
 			continue
 		}

@@ -22,7 +22,7 @@ func (a *Access) ClustersOf(ctx context.Context, run *v1beta1.RecoveryRun, clust
 	named, pinned := failover.ManagedBy(run, cluster)
 	if named != nil && pinned == "" && run.Status.Pinned.Commit != "" {
 		return nil, &capi.NotReadyError{Reason: v1beta1.ReasonManagementSilent, Message: fmt.Sprintf(
-			"its management cluster (Secret %s) did not answer when the run started, so its identity is unknown", named.KubeConfig.SecretRef.Name)}
+			"its management cluster (Secret %s) did not answer when the run started, so its identity is unknown", named.Name)}
 	}
 	clusters, _, err := a.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: named, UID: pinned})
 	if err != nil {
@@ -68,7 +68,7 @@ func (a *Access) ObservePlan(ctx context.Context, plan *v1beta1.RecoveryPlan) (*
 func (a *Access) Located(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
 	run = run.DeepCopy()
 	find := func(plan v1beta1.RecoveryPlanSpec) (types.UID, error) {
-		_, uid, err := a.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: plan.Cluster.ManagementCluster})
+		_, uid, err := a.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: plan.Cluster.ManagementClusterSecretRef})
 		return uid, err
 	}
 	var err error
@@ -106,7 +106,7 @@ func (a *Access) NeverManagement(
 	page := &v1beta1.RecoveryPlanList{}
 	err := a.Pages(ctx, namespace, page, func() {
 		for i := range page.Items {
-			if page.Items[i].Spec.Cluster.ManagementCluster != nil {
+			if page.Items[i].Spec.Cluster.ManagementClusterSecretRef != nil {
 				named = append(named, page.Items[i])
 			}
 		}

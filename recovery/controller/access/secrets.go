@@ -83,18 +83,18 @@ func (a *Access) BootstrapSecretAt(ctx context.Context, run *v1beta1.RecoveryRun
 	return engine.BootstrapSecret{Namespace: entry.Namespace, Secret: s}, nil
 }
 
-// SigningKeyField is the key in the Secret of spec.verify.attestation.
+// SigningKeyField is the key in the Secret of spec.verify.attestationSecretRef.
 const SigningKeyField = "key.pem"
 
 // SigningKey returns the key for the plan's attestations; nil if it asks for none. The preflight
 // reads it, too, to find an unusable key before anything is deleted.
 func (a *Access) SigningKey(ctx context.Context, run *v1beta1.RecoveryRun) (*attestation.SigningKey, error) {
-	policy := run.Status.Pinned.Plan.Verify.Attestation
-	if policy == nil {
+	ref := run.Status.Pinned.Plan.Verify.AttestationSecretRef
+	if ref == nil {
 		return nil, nil
 	}
-	const field = "spec.verify.attestation.secretRef"
-	s, err := a.Secret(ctx, run, policy.SecretRef.Name, field)
+	const field = "spec.verify.attestationSecretRef"
+	s, err := a.Secret(ctx, run, ref.Name, field)
 	if err != nil {
 		return nil, err
 	}

@@ -3,6 +3,7 @@ package history
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -11,7 +12,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/promotion"
 )
@@ -22,12 +22,18 @@ func Informed(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan) bool {
 		return true
 	}
 	has := func(last *v1beta1.LastRun) bool {
-		return last != nil && (last.UID == run.UID || last.FinishedAt.After(resultAt(run)))
+		same := last != nil && last.Name == run.Name && last.FinishedAt.Unix() == run.Status.FinishedAt.Unix()
+		return same || isLater(last, run)
 	}
 	if recovery.Entered(run, v1beta1.PhaseKeep) != nil && run.Status.Failure == nil {
-		return has(recovery.LastDrill(plan))
+		return has(plan.Status.LastProof())
 	}
-	return has(plan.Status.LastRun)
+	return has(plan.Status.LastRun())
+}
+
+// isLater reports whether last finished after a run had its result.
+func isLater(last *v1beta1.LastRun, run *v1beta1.RecoveryRun) bool {
+	return last != nil && last.FinishedAt.After(resultAt(run))
 }
 
 // resultAt returns when a finished run had its result. Other runs can begin and end while a drill keeps its copy.
@@ -39,7 +45,7 @@ func resultAt(run *v1beta1.RecoveryRun) time.Time {
 }
 
 // informStandby writes the result and the new recovery point into the plan that took over.
-func (s *Store) informStandby(ctx context.Context, run *v1beta1.RecoveryRun, result *v1beta1.LastRun) error {
+func (s *Store) informStandby(ctx context.Context, run *v1beta1.RecoveryRun, result v1beta1.LastRun) error {
 	standby := recovery.IncomingSide(run).Plan
 	if !recovery.FailsOver(run) || run.Status.RecoveredAt == nil || standby == run.Spec.PlanRef.Name {
 		return nil
@@ -50,9 +56,9 @@ func (s *Store) informStandby(ctx context.Context, run *v1beta1.RecoveryRun, res
 	}
 	plan := before.DeepCopy()
 	s.ListPoints(ctx, plan)
-	newer := plan.Status.LastRun == nil || !plan.Status.LastRun.FinishedAt.After(resultAt(run))
-	if newer && result.Result == v1beta1.ResultSucceeded {
-		plan.Status.LastRun, plan.Status.LastDrill = result, result
+	if result.Result == v1beta1.ResultSucceeded && !isLater(plan.Status.LastRun(), run) {
+		result.Proves = true
+		plan.Status.LastRuns = []v1beta1.LastRun{result}
 	}
 	if equality.Semantic.DeepEqual(plan.Status, before.Status) {
 		return nil
@@ -63,31 +69,46 @@ func (s *Store) informStandby(ctx context.Context, run *v1beta1.RecoveryRun, res
 	return nil
 }
 
+// summaryOf returns a finished run as the status of its own plan has it.
+func summaryOf(run *v1beta1.RecoveryRun) v1beta1.LastRun {
+	last := v1beta1.LastRun{
+		Name:       run.Name,
+		Operation:  run.Spec.Operation,
+		Result:     recovery.ResultOf(run),
+		Point:      run.Status.Pinned.Point,
+		FinishedAt: metav1.NewTime(run.Status.FinishedAt.Time),
+	}
+	if recovery.OutcomeOf(run) == v1beta1.DrillInterrupted {
+		last.Result = v1beta1.ResultInterrupted
+	}
+	if last.Result == v1beta1.ResultSucceeded {
+		last.Proves = last.Operation != v1beta1.OperationTeardown && last.Operation != v1beta1.OperationFailover
+	}
+	if took := recovery.RecoveryTime(run); took > 0 {
+		last.RecoveryTime.Duration = took.Round(100 * time.Millisecond)
+		last.LostWrites = recovery.LostWrites(run.Status.Data)
+	}
+	return last
+}
+
+// insertRun adds a result to status.lastRuns at an index. Only the first run and the first proof stay.
+func insertRun(status *v1beta1.RecoveryPlanStatus, index int, result v1beta1.LastRun) {
+	status.LastRuns = slices.Insert(status.LastRuns, index, result)
+	last, proof := status.LastRun(), status.LastProof()
+	status.LastRuns = []v1beta1.LastRun{*last}
+	if proof != nil && proof != last {
+		status.LastRuns = append(status.LastRuns, *proof)
+	}
+}
+
 // InformPlan writes the result into the plan's status.
 func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
-	plan, status := o.Plan.DeepCopy(), o.Run.Status
-	before := plan.Status.LastRun
-	plan.Status.LastRun = &v1beta1.LastRun{
-		Name:       o.Run.Name,
-		UID:        o.Run.UID,
-		Operation:  o.Run.Spec.Operation,
-		Result:     recovery.ResultOf(o.Run),
-		Outcome:    recovery.OutcomeOf(o.Run),
-		FinishedAt: metav1.NewTime(status.FinishedAt.Time),
-		Point:      status.Pinned.Point,
-	}
-	if took := recovery.RecoveryTime(o.Run); took > 0 {
-		plan.Status.LastRun.RecoveryTime = text.Duration(took.Round(100 * time.Millisecond))
-		plan.Status.LastRun.LostWrites = recovery.LostWrites(status.Data)
-	}
-	result := plan.Status.LastRun
-	if proof := recovery.LastDrill(plan); proof != nil {
-		plan.Status.LastDrill = proof.DeepCopy()
-	}
+	plan, result := o.Plan.DeepCopy(), summaryOf(o.Run)
 	s.ListPoints(ctx, plan)
-	if before != nil && before.FinishedAt.After(resultAt(o.Run)) {
-		plan.Status.LastRun = before
+	if isLater(plan.Status.LastRun(), o.Run) {
+		insertRun(&plan.Status, 1, result)
 	} else {
+		insertRun(&plan.Status, 0, result)
 		recovery.RecordPlanReady(plan, o.Run, o.Now)
 		promotion.RecordFailure(plan, o.Run)
 	}

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -35,7 +36,36 @@ func TestRecoveryTimeOfAPlan(t *testing.T) {
 	if err := c.Get(t.Context(), client.ObjectKeyFromObject(plan), plan); err != nil {
 		t.Fatal(err)
 	}
-	if got := plan.Status.LastRun.RecoveryTime; got != "1h" {
+	if got := plan.Status.LastRun().RecoveryTime.Duration; got != time.Hour {
 		t.Errorf("recovery time %q", got)
+	}
+}
+
+// TestLastProof checks that the last proof is kept after runs that prove nothing.
+func TestLastProof(t *testing.T) {
+	var status v1beta1.RecoveryPlanStatus
+	for _, step := range []struct {
+		operation v1beta1.Operation
+		failure   *v1beta1.Failure
+		want      string
+	}{
+		{v1beta1.OperationTeardown, nil, "Teardown Succeeded false;"},
+		{v1beta1.OperationDrill, nil, "Drill Succeeded true;"},
+		{v1beta1.OperationRebuild, &v1beta1.Failure{}, "Rebuild Failed false;Drill Succeeded true;"},
+		{v1beta1.OperationTeardown, nil, "Teardown Succeeded false;Drill Succeeded true;"},
+		{v1beta1.OperationFailover, nil, "Failover Succeeded false;Drill Succeeded true;"},
+		{v1beta1.OperationRebuild, nil, "Rebuild Succeeded true;"},
+		{v1beta1.OperationDrill, &v1beta1.Failure{Reason: v1beta1.ReasonCancelled}, "Drill Interrupted false;Rebuild Succeeded true;"},
+	} {
+		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: step.operation}}
+		run.Status = v1beta1.RecoveryRunStatus{FinishedAt: &metav1.MicroTime{}, Pinned: &v1beta1.PinnedInputs{}, Failure: step.failure}
+		insertRun(&status, 0, summaryOf(run))
+		got := ""
+		for _, last := range status.LastRuns {
+			got += fmt.Sprintf("%s %s %t;", last.Operation, last.Result, last.Proves)
+		}
+		if got != step.want {
+			t.Errorf("got %q, want %q", got, step.want)
+		}
 	}
 }

@@ -81,7 +81,7 @@ func (c *Collector) collectLoss(ctx context.Context, to chan<- prometheus.Metric
 	}
 	for i := range plans.Items {
 		plan, seconds := &plans.Items[i], math.Inf(1) // an alert on any limit also fires for an unknown loss
-		last := recovery.LastDrill(plan)
+		last := plan.Status.LastProof()
 		if last == nil || last.LostWrites == "" {
 			continue
 		}

@@ -58,7 +58,7 @@ func TestAwaitingApproval(t *testing.T) {
 
 func TestLostWrites(t *testing.T) {
 	for lost, want := range map[string]string{"": "", "0s": "0", "1h30m": "5400", "unknown": "+Inf"} {
-		plan := v1beta1.RecoveryPlan{Status: v1beta1.RecoveryPlanStatus{LastDrill: &v1beta1.LastRun{LostWrites: lost}}}
+		plan := v1beta1.RecoveryPlan{Status: v1beta1.RecoveryPlanStatus{LastRuns: []v1beta1.LastRun{{Proves: true, LostWrites: lost}}}}
 		registry := prometheus.NewPedanticRegistry()
 		registry.MustRegister(New(cached{plans: []v1beta1.RecoveryPlan{plan}}))
 		families, err := registry.Gather()

@@ -45,8 +45,8 @@ func TestRegionLost(t *testing.T) {
 	for name, restart := range map[string]bool{"same controller": false, "new controller": true} {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, w *world) {
-				w.managed = &v1beta1.ManagementCluster{}
-				w.managed.KubeConfig.SecretRef.Name = "far"
+				w.managed = &v1beta1.LocalSecretReference{}
+				w.managed.Name = "far"
 				region := &far{world: w}
 				w.options.Elsewhere = func(*v1beta1.RecoveryPlan) probe.Clusters { return region }
 				p := w.healthyPolicy(nil)

@@ -39,7 +39,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy
 		return o, nil, err
 	}
 	if plan == nil || policy.Spec.Suspend {
-		if plan == nil || plan.Spec.Cluster.ManagementCluster == nil {
+		if plan == nil || plan.Spec.Cluster.ManagementClusterSecretRef == nil {
 			o.Watched = nil // a cluster that is deleted meanwhile is no outage
 		}
 		r.board.rest(key)

@@ -92,7 +92,7 @@ const lookElsewhere = 10 * time.Second
 // again returns when to reconcile again. Local clusters, runs and holds are watched. Clusters
 // elsewhere are polled.
 func again(at time.Time, plan *v1beta1.RecoveryPlan, now time.Time) ctrl.Result {
-	if plan != nil && plan.Spec.Cluster.ManagementCluster != nil {
+	if plan != nil && plan.Spec.Cluster.ManagementClusterSecretRef != nil {
 		at = deadline.Earlier(at, now.Add(lookElsewhere))
 	}
 	if at.IsZero() {

@@ -42,7 +42,7 @@ type world struct {
 	// options are those of the next controller that starts.
 	options controller.Options
 	// managed is set when the plans name another management cluster.
-	managed *v1beta1.ManagementCluster
+	managed *v1beta1.LocalSecretReference
 	stop    func()
 
 	mu       sync.Mutex
@@ -106,7 +106,7 @@ func (w *world) plan(name, cluster string) *v1beta1.RecoveryPlan {
 	w.t.Helper()
 	plan := &v1beta1.RecoveryPlan{ObjectMeta: w.named(name), Spec: v1beta1.RecoveryPlanSpec{
 		Source:  v1beta1.GitSource{URL: "https://git.example.com/fleet.git"},
-		Cluster: v1beta1.ClusterTemplate{Name: cluster, Path: "capi", ManagementCluster: w.managed},
+		Cluster: v1beta1.ClusterTemplate{Name: cluster, Path: "capi", ManagementClusterSecretRef: w.managed},
 		State:   []v1beta1.StatePath{{Path: "state"}},
 	}}
 	w.must(w.c.Create(w.t.Context(), plan))

@@ -25,7 +25,7 @@ type Elsewhere func(plan *v1beta1.RecoveryPlan) Clusters
 
 // Of returns here, unless the plan names another management cluster.
 func (e Elsewhere) Of(plan *v1beta1.RecoveryPlan, here Clusters) Clusters {
-	if plan.Spec.Cluster.ManagementCluster == nil || e == nil {
+	if plan.Spec.Cluster.ManagementClusterSecretRef == nil || e == nil {
 		return here
 	}
 	return e(plan)

@@ -51,12 +51,12 @@ func NewProber(c clock.PassiveClock) *Prober {
 func (l *Prober) See(
 	ctx context.Context, clusters Clusters, policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan,
 ) (seen capi.Observation, unreadable string, err error) {
-	name, managed := plan.Spec.Cluster.Name, plan.Spec.Cluster.ManagementCluster
+	name, managed := plan.Spec.Cluster.Name, plan.Spec.Cluster.ManagementClusterSecretRef
 	if managed == nil {
 		seen, err = clusters.Observe(ctx, plan.Namespace, name)
 		return seen, "", err
 	}
-	place := client.ObjectKey{Namespace: plan.Namespace, Name: managed.KubeConfig.SecretRef.Name}
+	place := client.ObjectKey{Namespace: plan.Namespace, Name: managed.Name}
 	if l.ask(place) {
 		late := false
 		seen, late, err = observe(ctx, clusters, plan.Namespace, name)
@@ -70,7 +70,7 @@ func (l *Prober) See(
 	if last := policy.Status.Cluster; last != nil && last.Name == name {
 		seen.Exists, seen.UID, seen.Endpoint, seen.Initialized = true, last.UID, last.Endpoint, true
 	}
-	return seen, fmt.Sprintf("the management cluster of Cluster %s (Secret %s) does not answer", name, managed.KubeConfig.SecretRef.Name), nil
+	return seen, fmt.Sprintf("the management cluster of Cluster %s (Secret %s) does not answer", name, managed.Name), nil
 }
 
 func observe(ctx context.Context, clusters Clusters, namespace, name string) (seen capi.Observation, late bool, err error) {

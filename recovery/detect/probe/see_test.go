@@ -41,7 +41,7 @@ func TestOneAsksForAll(t *testing.T) {
 		for i := range 50 {
 			name := fmt.Sprintf("prod-%d", i)
 			plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
-			plan.Spec.Cluster = v1beta1.ClusterTemplate{Name: name, ManagementCluster: &v1beta1.ManagementCluster{KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}}}}
+			plan.Spec.Cluster = v1beta1.ClusterTemplate{Name: name, ManagementClusterSecretRef: &v1beta1.LocalSecretReference{Name: "far"}}
 			policy := &v1beta1.FailoverPolicy{}
 			policy.Status.Cluster = &v1beta1.WatchedCluster{Name: name, UID: "remembered"}
 			seen, why, err := l.See(t.Context(), far, policy, plan)

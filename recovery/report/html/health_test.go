@@ -12,11 +12,9 @@ import (
 
 func TestThePageOfAPlanShowsItsHealth(t *testing.T) {
 	plan, now := &v1beta1.RecoveryPlan{}, time.Date(2027, 2, 20, 0, 0, 0, 0, time.UTC)
-	blocked := verdict.Verdict{Commit: "c0ffee"}
-	blocked.Add("Images", v1beta1.SeverityBlocker, "<b>web</b> is gone")
-	verdict.Record(plan, blocked, 0, "", now)
 	expiring := verdict.Verdict{Commit: "c0ffee", Expiries: []verdict.Expiry{{Subject: "the CA", At: now.AddDate(0, 0, 9), Blocks: true}}}
 	expiring.Add("Expiry", v1beta1.SeverityWarning, verdict.Near(expiring.Expiries, now)[0])
+	expiring.Add("Images", v1beta1.SeverityWarning, "<b>web</b> is gone")
 	verdict.Record(plan, expiring, 0, "", now)
 	trend := report.TrendOf("fleet", "dev", nil)
 	trend.Health = new(verdict.HealthOf(plan, now))
@@ -25,7 +23,7 @@ func TestThePageOfAPlanShowsItsHealth(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		"its cluster can be rebuilt until 2027-03-01: the CA expires", "the CA expires on 2027-03-01, in 9 days", "a rebuild fails</td>", "no: Images: &lt;b&gt;web&lt;/b&gt; is gone",
+		`class="good"`, "its cluster can be rebuilt until 2027-03-01: the CA expires", "the CA expires on 2027-03-01, in 9 days", "a rebuild fails</td>", "&lt;b&gt;web&lt;/b&gt; is gone",
 	} {
 		if !strings.Contains(page.String(), want) {
 			t.Errorf("the page lacks %q", want)

@@ -70,8 +70,8 @@ func WriteTrend(w io.Writer, t *report.Trend) error {
 		Title, Plan string
 		Style       template.CSS
 		Trend       *trendView
-		Health      *healthView
-	}{"Plan " + name, name, Sheet(), trendOf(t), healthOf(t.Health)})
+		Health      *verdict.Health
+	}{"Plan " + name, name, Sheet(), trendOf(t), t.Health})
 	if err != nil {
 		return fmt.Errorf("render the trend of plan %s as HTML: %w", name, err)
 	}

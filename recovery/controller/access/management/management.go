@@ -47,14 +47,14 @@ type Finder struct {
 type Place struct {
 	Namespace string
 	// Named is nil for the management cluster that holds the plan.
-	Named *v1beta1.ManagementCluster
+	Named *v1beta1.LocalSecretReference
 	// UID is the required UID of its kube-system namespace; empty for any.
 	UID types.UID
 }
 
 // PlaceOf returns the place of a plan's cluster.
 func PlaceOf(plan *v1beta1.RecoveryPlan) Place {
-	return Place{Namespace: plan.Namespace, Named: plan.Spec.Cluster.ManagementCluster}
+	return Place{Namespace: plan.Namespace, Named: plan.Spec.Cluster.ManagementClusterSecretRef}
 }
 
 // Find returns the access to a management cluster and its UID, which is empty for the one that
@@ -86,19 +86,19 @@ func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID,
 	if uid == own {
 		return nil, "", recovery.Faultf(v1beta1.ReasonSecretUnusable,
 			"the kubeconfig in %s connects to the management cluster of the plan itself; "+
-				"use the kubeconfig of another one, or recreate the plan without spec.cluster.managementCluster",
+				"use the kubeconfig of another one, or recreate the plan without spec.cluster.managementClusterSecretRef",
 			secretOf(at))
 	}
 	return clusters, uid, nil
 }
 
 func secretOf(at Place) string {
-	return fmt.Sprintf("Secret %s/%s (spec.cluster.managementCluster)", at.Namespace, at.Named.KubeConfig.SecretRef.Name)
+	return fmt.Sprintf("Secret %s/%s (spec.cluster.managementClusterSecretRef)", at.Namespace, at.Named.Name)
 }
 
 // open connects with the current content of the Secret.
 func (f *Finder) open(ctx context.Context, at Place) (*capi.Clusters, error) {
-	ref, held := at.Named.KubeConfig.SecretRef, &corev1.Secret{}
+	ref, held := at.Named, &corev1.Secret{}
 	err := f.Reader.Get(ctx, client.ObjectKey{Namespace: at.Namespace, Name: ref.Name}, held)
 	if apierrors.IsNotFound(err) {
 		return nil, recovery.Faultf(v1beta1.ReasonSecretUnusable,
@@ -144,7 +144,7 @@ func (f *Finder) dial(kubeconfig []byte) (*capi.Clusters, error) {
 // names. If it were deleted, nothing could manage its clusters. If it does not answer, it is
 // recognized by its address and its CA.
 func (f *Finder) RefuseManaging(ctx context.Context, plans []v1beta1.RecoveryPlan, config *rest.Config, kubeSystem types.UID) error {
-	asked := map[v1beta1.ManagementCluster]bool{}
+	asked := map[v1beta1.LocalSecretReference]bool{}
 	for i := range plans {
 		at := PlaceOf(&plans[i])
 		if at.Named == nil || asked[*at.Named] {

@@ -60,9 +60,7 @@ func TestUnsafeKubeconfigs(t *testing.T) {
 }
 
 func far() management.Place {
-	return management.Place{Namespace: "fleet", Named: &v1beta1.ManagementCluster{
-		KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}},
-	}}
+	return management.Place{Namespace: "fleet", Named: &v1beta1.LocalSecretReference{Name: "far"}}
 }
 
 // TestFind checks that management clusters are identified by their UID for each request.
