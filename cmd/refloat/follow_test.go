@@ -226,3 +226,21 @@ func TestALostAnswerMakesNoSecondRun(t *testing.T) {
 		cancel()
 	}
 }
+
+// An earlier run of the same name can have left its report.
+func TestInterimReportBelongsToItsRun(t *testing.T) {
+	raw, err := (&report.Report{Run: "dev-1", Notes: []string{"a note"}}).Compress()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, owned := range []bool{true, false} {
+		run := named(drillAt(1))
+		held := &corev1.ConfigMap{BinaryData: map[string][]byte{report.ConfigMapKey: raw}}
+		held.Namespace, held.Name = "fleet", "dev-1-report"
+		held.OwnerReferences = []metav1.OwnerReference{{UID: run.UID, Controller: &owned}}
+		r, err := loadReport(t.Context(), managementOf(t, interceptor.Funcs{}, run, held), run)
+		if err != nil || (len(r.Notes) == 1) != owned {
+			t.Errorf("owned %t: %+v, %v", owned, r, err)
+		}
+	}
+}

@@ -7,7 +7,9 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // backedUpAndDown stands in for the last backup, because the clusters of these tests are simulated.
@@ -78,4 +80,22 @@ func TestFailoverOutdatesTheBackup(t *testing.T) {
 	if m, err := w.r.FactsOf(namespace, "dev").DataMemory(t.Context()); err != nil || m == nil || m.Exact {
 		t.Errorf("the store has the memory %+v, %v", m, err)
 	}
+}
+
+func TestBackupsReachTheReport(t *testing.T) {
+	w := backedUpAndDown(t)
+	record := &data.Record{Backups: []data.Backup{{Name: "daily-7"}}}
+	record.Summary = "1 volume"
+	wantBackup := func(name string) {
+		t.Helper()
+		if got := w.report(w.succeeds(name)).Data; got == nil || got.Summary != record.Summary || len(got.Backups) != 1 {
+			t.Errorf("the report of run %s has %+v", name, got)
+		}
+	}
+	morning := w.run(w.start("morning", v1beta1.OperationRebuild, nil))
+	w.r.Work.Put(work.KeyOf(morning, "restored"), record)
+	wantBackup("morning")
+	evening := w.run(w.start("evening", v1beta1.OperationTeardown, nil))
+	w.r.Work.Put(work.KeyOf(evening, teardown.JobBackup), record)
+	wantBackup("evening")
 }
