@@ -199,15 +199,15 @@ type Transition struct {
 	//
 	// +optional
 	FinishedAt metav1.MicroTime `json:"finishedAt,omitzero"`
-	// Commit is the one that the finished run used.
+	// Commit is the one that the finished run used, or that it was told to skip.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit,omitempty"`
-	// Skipped is a commit that did not come up. Further runs for this time use a recovery point instead.
+	// FallbackCause is why that commit did not come up. If it is set, further runs for this time use a recovery point instead.
 	//
 	// +optional
-	Skipped *SkippedCommit `json:"skipped,omitempty"`
+	FallbackCause string `json:"fallbackCause,omitempty"`
 }
 
 // ScheduledTime identifies the schedule, and the time in it, that a run is for.

@@ -62,8 +62,8 @@ func (p *planPass) requestRun(ctx context.Context, d schedules.Decision) error {
 	run := p.runFor(d)
 	last := p.seen.Rebuild
 	repeats := d.Due.Operation == v1beta1.DirectionRebuild && last != nil && last.Nominal == run.Spec.Schedule.Nominal
-	if repeats && !p.seen.Fixed { // after a fix, the run tries the current commit
-		run.Spec.Skipped = last.Skipped.DeepCopy()
+	if repeats && last.FallbackCause != "" && !p.seen.Fixed { // after a fix, the run tries the current commit
+		run.Spec.Skipped = &v1beta1.SkippedCommit{Commit: last.Commit, Message: last.FallbackCause}
 	}
 	run.Spec.RequestedBy = me // approvals only count from another user
 	err = p.Client.Create(ctx, run)

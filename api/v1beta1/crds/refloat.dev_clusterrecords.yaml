@@ -557,8 +557,14 @@ spec:
                             format: int32
                             type: integer
                           commit:
-                            description: Commit is the one that the finished run used.
+                            description: Commit is the one that the finished run used,
+                              or that it was told to skip.
                             maxLength: 64
+                            type: string
+                          fallbackCause:
+                            description: FallbackCause is why that commit did not
+                              come up. If it is set, further runs for this time use
+                              a recovery point instead.
                             type: string
                           finishedAt:
                             description: FinishedAt is when the run ended.
@@ -610,22 +616,6 @@ spec:
                             description: Run is the last of these runs.
                             maxLength: 253
                             type: string
-                          skipped:
-                            description: Skipped is a commit that did not come up.
-                              Further runs for this time use a recovery point instead.
-                            properties:
-                              commit:
-                                description: Commit is empty if it could not be fetched.
-                                maxLength: 64
-                                type: string
-                              message:
-                                description: Message says why, and names the author
-                                  of the commit.
-                                maxLength: 1024
-                                type: string
-                            required:
-                            - message
-                            type: object
                           startedAt:
                             description: StartedAt is when the finished run started.
                             format: date-time
