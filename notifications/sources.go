@@ -93,7 +93,7 @@ func ofFallback(run *v1beta1.RecoveryRun) []Event {
 	}
 	e := about(run, v1beta1.EventFellBack, Once, c.LastTransitionTime.Time, "uses a recovery point")
 	e.Message = fmt.Sprintf("Run %s does not use the current commit: %s", run.Name, c.Message)
-	if note := recovery.SuspensionNote(run); note != "" {
+	if note := recovery.SuspensionNote(recovery.ScopeOf(run)); note != "" {
 		e.Message += ". " + note
 	}
 	e.Command = fmt.Sprintf("refloat check %s -n %s", recovery.IncomingSide(run).Plan, run.Namespace)

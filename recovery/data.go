@@ -21,15 +21,15 @@ func DataTimeout(plan v1beta1.RecoveryPlanSpec) time.Duration {
 }
 
 // BacksUp reports whether a run takes a last backup of the cluster that it replaces, if that answers.
-func BacksUp(run *v1beta1.RecoveryRun) bool {
-	intent := IntentOf(run)
-	return OutgoingPlan(run).Data != nil && run.Spec.Operation != v1beta1.OperationDrill && intent.Drains && intent.Deletes()
+func BacksUp(scope Scope) bool {
+	intent := scope.Intent
+	return scope.Old.Spec.Data != nil && scope.Operation != v1beta1.OperationDrill && intent.Drains && intent.Deletes()
 }
 
 // AwaitsBackup reports whether the drain of a run has begun, and may release nothing yet.
 func AwaitsBackup(run *v1beta1.RecoveryRun) bool {
 	drain := PreviousDrain(run)
-	return drain != nil && drain.FinishedAt == nil && !drain.BackedUp && BacksUp(run)
+	return drain != nil && drain.FinishedAt == nil && !drain.BackedUp && BacksUp(ScopeOf(run))
 }
 
 // WritesStopped returns when writes to a cluster without a last backup stopped, as far as a run knows. A later

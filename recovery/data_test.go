@@ -53,7 +53,7 @@ func TestBacksUp(t *testing.T) {
 		"ungraceful failover":   {fencing(false, v1beta1.FenceDeleteAfterHook, nil), false},
 		"the old cluster stays": {fencing(true, v1beta1.FenceHook, nil), false},
 	} {
-		if got := recovery.BacksUp(rebuildWithData(test.change)); got != test.want {
+		if got := recovery.BacksUp(recovery.ScopeOf(rebuildWithData(test.change))); got != test.want {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}

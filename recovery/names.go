@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
@@ -39,7 +41,12 @@ func TargetName(run *v1beta1.RecoveryRun, cluster string) string {
 	if run.Spec.Operation != v1beta1.OperationDrill {
 		return cluster
 	}
-	sum := sha256.Sum256([]byte(run.UID))
+	return DrillName(cluster, run.UID)
+}
+
+// DrillName returns the temporary name for a copy of a cluster.
+func DrillName(cluster string, owner types.UID) string {
+	sum := sha256.Sum256([]byte(owner))
 	base := cluster
 	if len(base) > maxDrillBase {
 		base = strings.TrimRight(base[:maxDrillBase], "-")

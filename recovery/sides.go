@@ -54,14 +54,6 @@ func IncomingSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
 	return ownSide(run)
 }
 
-// PlanOf returns the name of the plan for one of the run's clusters.
-func PlanOf(run *v1beta1.RecoveryRun, cluster string) string {
-	if from := OutgoingSide(run); from.Cluster == cluster {
-		return from.Plan
-	}
-	return IncomingSide(run).Plan
-}
-
 // ownSide returns the plan of the run. Before the plan is pinned, only its name is known.
 func ownSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
 	side := v1beta1.FailoverSide{Plan: run.Spec.PlanRef.Name}

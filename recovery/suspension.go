@@ -30,13 +30,13 @@ func SuspensionFor(run *v1beta1.RecoveryRun, use PointUse, head func() string) *
 }
 
 // SuspensionNote says that a run suspends GitOps, and how that ends; empty if it does not.
-func SuspensionNote(run *v1beta1.RecoveryRun) string {
-	if run.Status.Pinned == nil || run.Status.Pinned.Suspension == nil || run.Spec.Operation == v1beta1.OperationDrill {
+func SuspensionNote(scope Scope) string {
+	if scope.Suspension == nil || scope.Operation == v1beta1.OperationDrill {
 		return ""
 	}
-	release := fmt.Sprintf("refloat cluster release %s -n %s", IncomingSide(run).Plan, run.Namespace)
+	release := fmt.Sprintf("refloat cluster release %s -n %s", scope.Plan, scope.Namespace)
 	const suspended = "GitOps is suspended: Flux, Argo CD and hubs deploy nothing to the cluster"
-	if run.Status.Pinned.Suspension.AfterAttack {
+	if scope.Suspension.AfterAttack {
 		return suspended + ". When the repository is clean: " + release
 	}
 	return suspended + " until a newer commit passes refloat check. To end this earlier: " + release

@@ -11,10 +11,10 @@ import (
 
 // caAsPlanned checks that the next cluster gets the keys that spec.cluster.ca asks for.
 func caAsPlanned(ctx context.Context, s *Subject) []Finding {
-	if point.KeepsCAKeys(s.run) {
+	if point.KeepsCAKeys(s.scope()) {
 		return failure(caKeepable(ctx, s))
 	}
-	clusters, obs, err := s.Observe(ctx, s.run, s.Manifests.Cluster.Name)
+	clusters, obs, err := s.Observe(ctx, s.scope(), s.Manifests.Cluster.Name)
 	if err != nil {
 		return failure(err)
 	}
@@ -30,24 +30,24 @@ func caAsPlanned(ctx context.Context, s *Subject) []Finding {
 
 // caKeepable checks that the CA keys can be read from the previous cluster or from the store, and that nothing blocks them.
 func caKeepable(ctx context.Context, s *Subject) error {
-	run := s.run
+	scope := s.scope()
 	if err := s.Manifests.Cluster.HoldsCAKeys(); err != nil {
 		return err
 	}
-	keys, live, err := s.Renderer.CAKeysOf(ctx, run, s.Previous)
-	inc := capi.Incarnation{Namespace: run.Namespace, Name: run.Status.Pinned.Plan.Cluster.Name}
+	keys, live, err := s.Renderer.CAKeysOf(ctx, scope, s.Previous)
+	inc := capi.Incarnation{Namespace: scope.Namespace, Name: scope.Cluster}
 	if s.Previous != nil {
-		inc = access.Incarnation(run, s.Previous)
+		inc = access.Incarnation(scope.Namespace, s.Previous)
 	}
 	s.caDates = caDates(inc.Name, keys)
 	switch {
-	case err != nil || live || run.Spec.Operation == v1beta1.OperationTeardown:
+	case err != nil || live || scope.Operation == v1beta1.OperationTeardown:
 		return err
 	case len(keys) == 0:
 		s.Notes = append(s.Notes, "there are no CA keys to keep; the new cluster gets new ones")
 		return nil
 	}
-	clusters, err := s.ClustersOf(ctx, run, inc.Name)
+	clusters, err := s.ClustersOf(ctx, scope, inc.Name)
 	if err != nil {
 		return err
 	}
@@ -56,10 +56,10 @@ func caKeepable(ctx context.Context, s *Subject) error {
 
 // saveCAKeys copies the CA keys to the store. No override skips it, because they are deleted even with a dead cluster.
 func saveCAKeys(ctx context.Context, s *Subject) []Finding {
-	if !point.KeepsCAKeys(s.run) || !s.previousExists() {
+	if !point.KeepsCAKeys(s.scope()) || !s.previousExists() {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeLimit)
 	defer cancel()
-	return failure(s.Renderer.SaveCAKeys(ctx, s.run, s.Previous))
+	return failure(s.Renderer.SaveCAKeys(ctx, s.scope(), s.Previous))
 }

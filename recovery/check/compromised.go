@@ -25,7 +25,7 @@ func findCompromised(ctx context.Context, s *Subject) []Finding {
 	if !recovery.AfterAttack(run) || run.Spec.Operation != v1beta1.OperationRebuild || s.previousExists() {
 		return nil
 	}
-	clusters, old, err := s.earlierCluster(ctx, run)
+	clusters, old, err := s.earlierCluster(ctx, s.scope())
 	if err != nil {
 		return failure(err)
 	}
@@ -44,7 +44,7 @@ func findCompromised(ctx context.Context, s *Subject) []Finding {
 		return nil
 	}
 	if call := recovery.IsolatingCall(run); call != nil && call.Hook.SecretRef != nil {
-		if _, err := s.Secret(ctx, run, call.Hook.SecretRef.Name, "spec.failover.fence.hook"); err != nil {
+		if _, err := s.Secret(ctx, s.scope(), call.Hook.SecretRef.Name, "spec.failover.fence.hook"); err != nil {
 			return failure(err)
 		}
 	}
@@ -56,16 +56,16 @@ func findCompromised(ctx context.Context, s *Subject) []Finding {
 // apartFromOriginal checks that a renamed cluster shares no address or cloud resource with the one that has the name
 // in Git. That cluster may run even if this management cluster does not know it, and after the release.
 func apartFromOriginal(ctx context.Context, s *Subject) []Finding {
-	run := s.run
-	cluster, m := run.Status.Pinned.Plan.Cluster, s.Manifests.Cluster
-	if cluster.OriginalName() == cluster.Name || run.Spec.Operation == v1beta1.OperationTeardown {
+	scope := s.scope()
+	cluster, m := scope.Spec.Cluster, s.Manifests.Cluster
+	if cluster.OriginalName() == cluster.Name || scope.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
-	clusters, own, err := s.Observe(ctx, run, cluster.Name)
+	clusters, own, err := s.Observe(ctx, scope, cluster.Name)
 	if err != nil {
 		return failure(err)
 	}
-	original, err := clusters.Observe(ctx, run.Namespace, cluster.NameInGit)
+	original, err := clusters.Observe(ctx, scope.Namespace, cluster.NameInGit)
 	if err != nil {
 		return failure(err)
 	}
@@ -80,33 +80,33 @@ func apartFromOriginal(ctx context.Context, s *Subject) []Finding {
 }
 
 // earlierCluster observes the Cluster that names the plan, or else the one with the name in Git.
-func (c *Checker) earlierCluster(ctx context.Context, run *v1beta1.RecoveryRun) (*capi.Clusters, capi.Observation, error) {
-	cluster := run.Status.Pinned.Plan.Cluster
-	clusters, err := c.ClustersOf(ctx, run, cluster.Name)
+func (c *Checker) earlierCluster(ctx context.Context, scope recovery.Scope) (*capi.Clusters, capi.Observation, error) {
+	cluster := scope.Spec.Cluster
+	clusters, err := c.ClustersOf(ctx, scope, cluster.Name)
 	if err != nil {
 		return nil, capi.Observation{}, err
 	}
 	name := cluster.OriginalName()
-	if named, err := clusters.Catalog().OfPlan(ctx, run.Namespace, run.Spec.PlanRef.Name); err != nil {
+	if named, err := clusters.Catalog().OfPlan(ctx, scope.Namespace, scope.Plan); err != nil {
 		return nil, capi.Observation{}, err
 	} else if named != nil {
 		name = named.Name
 	}
-	old, err := clusters.Observe(ctx, run.Namespace, name)
+	old, err := clusters.Observe(ctx, scope.Namespace, name)
 	return clusters, old, err
 }
 
 // standbyDistrusts refuses a failover from a compromised plan to one that would read the same repository.
 func standbyDistrusts(_ context.Context, s *Subject) []Finding {
-	run := s.run
-	from, since := recovery.OutgoingPlan(run), recovery.OutgoingCompromisedSince(run)
-	if since.IsZero() || recovery.AfterAttack(run) || !engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
+	scope := s.scope()
+	from, since := scope.Old.Spec, scope.Old.CompromisedSince
+	if since.IsZero() || scope.AfterAttack() || !engine.IsRepository(from.Source, scope.Spec.Source.URL) {
 		return nil
 	}
 	return refusal(v1beta1.ReasonRepositoryUnusable,
 		"plan %s is marked as compromised, and plan %s still trusts the same repository. "+
 			"Mark it first: refloat rebuild %[2]s --compromised --before %s",
-		recovery.OutgoingSide(run).Plan, recovery.IncomingSide(run).Plan, since.UTC().Format(time.RFC3339))
+		scope.Old.Plan, scope.Plan, since.UTC().Format(time.RFC3339))
 }
 
 // attackKnown blocks a plan that names its compromised cluster, and reminds users that runs ignore the commit that
@@ -115,13 +115,13 @@ func attackKnown(_ context.Context, s *Subject) []Finding {
 	if fault := recovery.NamesEvidence(s.plan); fault != nil {
 		return failure(fault)
 	}
-	if !recovery.AfterAttack(s.run) {
+	if !s.scope().AfterAttack() {
 		return nil
 	}
 	return warning(fmt.Sprintf(
 		"the plan is marked as compromised since %s, so runs use an earlier recovery point instead of Git. "+
 			"When the repository is clean: refloat cluster release %s",
-		recovery.CompromisedSince(s.run).UTC().Format(time.RFC3339), s.plan.Name), "")
+		s.scope().CompromisedSince.UTC().Format(time.RFC3339), s.plan.Name), "")
 }
 
 // exposureLimit limits the search for later points and commits, which must not delay the new cluster.
@@ -129,38 +129,38 @@ const exposureLimit = 20 * time.Second
 
 // findExposure lists what to rotate and to review. What it cannot read is named in the list, and stops no run.
 func findExposure(ctx context.Context, s *Subject) []Finding {
-	run := s.run
-	if !recovery.AfterAttack(run) || run.Spec.Operation == v1beta1.OperationTeardown {
+	scope := s.scope()
+	if !scope.AfterAttack() || scope.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
 	rendered := s.Manifests.Rendered
 	facts := exposure.Facts{
-		Since:     recovery.CompromisedSince(run),
-		Namespace: run.Namespace,
-		Plan:      run.Status.Pinned.Plan,
+		Since:     scope.CompromisedSince,
+		Namespace: scope.Namespace,
+		Plan:      scope.Spec,
 		State:     rendered.State,
 		Cluster:   rendered.Cluster,
 	}
-	facts.Later, facts.LaterErr = s.laterObjects(ctx, run)
-	facts.Commits, facts.Continues, facts.CommitsErr = s.laterCommits(ctx, run, rendered.Commit)
+	facts.Later, facts.LaterErr = s.laterObjects(ctx, scope)
+	facts.Commits, facts.Continues, facts.CommitsErr = s.laterCommits(ctx, scope, rendered.Commit)
 	s.exposure = exposure.Of(facts)
 	return failure(ctx.Err())
 }
 
 // laterObjects returns the workloads of the points after the pinned one, and of those of the attack. The pinned one
 // is newer than these if an earlier run stored it.
-func (c *Checker) laterObjects(ctx context.Context, run *v1beta1.RecoveryRun) ([]manifests.ID, error) {
+func (c *Checker) laterObjects(ctx context.Context, scope recovery.Scope) ([]manifests.ID, error) {
 	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
 	defer cancel()
-	q, err := c.Renderer.Query(ctx, run)
+	q, err := c.Renderer.Query(ctx, scope.Side)
 	if err != nil {
 		return nil, err
 	}
 	entries, err := c.Renderer.Points.List(ctx, q.ID)
 	var all []manifests.ID
-	pinned := slices.IndexFunc(entries, func(e point.Entry) bool { return e.Name == run.Status.Pinned.Point })
+	pinned := slices.IndexFunc(entries, func(e point.Entry) bool { return e.Name == scope.Point })
 	for i, e := range entries {
-		if i >= pinned && e.Predates(recovery.CompromisedSince(run)) {
+		if i >= pinned && e.Predates(scope.CompromisedSince) {
 			continue
 		}
 		setting, failed := c.Renderer.Points.Setting(ctx, e)
@@ -171,11 +171,11 @@ func (c *Checker) laterObjects(ctx context.Context, run *v1beta1.RecoveryRun) ([
 }
 
 // laterCommits reads the history of the plan's reference. It renders nothing of it.
-func (c *Checker) laterCommits(ctx context.Context, run *v1beta1.RecoveryRun, base string) ([]source.LogEntry, bool, error) {
+func (c *Checker) laterCommits(ctx context.Context, scope recovery.Scope, base string) ([]source.LogEntry, bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
 	defer cancel()
-	src := run.Status.Pinned.Plan.Source
-	credentials, err := c.Source(ctx, run, src)
+	src := scope.Spec.Source
+	credentials, err := c.Source(ctx, scope, src)
 	if err != nil {
 		return nil, false, err
 	}

@@ -26,7 +26,7 @@ func clusterAccepted(ctx context.Context, s *Subject) []Finding {
 	err := clusterCreatable(ctx, s)
 	// A teardown may be what relieves a quota, so a user can override that, too.
 	fault := recovery.AsFault(err)
-	relievesQuota := fault != nil && fault.Reason == v1beta1.ReasonQuotaExceeded && s.run.Spec.Operation == v1beta1.OperationTeardown
+	relievesQuota := fault != nil && fault.Reason == v1beta1.ReasonQuotaExceeded && s.scope().Operation == v1beta1.OperationTeardown
 	if deniedAgain(err) || relievesQuota {
 		s.again = err
 		return nil
@@ -39,7 +39,7 @@ func acceptedAgain(_ context.Context, s *Subject) []Finding { return failure(s.a
 
 // versionOffered compares the requested version with those that the cluster's class offers, if the class lists any.
 func versionOffered(ctx context.Context, s *Subject) []Finding {
-	clusters, err := s.ClustersOf(ctx, s.run, s.Manifests.Cluster.Name)
+	clusters, err := s.ClustersOf(ctx, s.scope(), s.Manifests.Cluster.Name)
 	if err != nil {
 		return failure(err)
 	}
@@ -63,11 +63,11 @@ func judgeVersion(wanted, class string, offered []string) []Finding {
 // create and delete the cluster, and that no foreign objects are in its place.
 func clusterCreatable(ctx context.Context, s *Subject) error {
 	m := s.Manifests.Cluster
-	clusters, err := s.ClustersOf(ctx, s.run, m.Name)
+	clusters, err := s.ClustersOf(ctx, s.scope(), m.Name)
 	if err != nil {
 		return err
 	}
-	if err := s.hasRights(ctx, clusters, s.run.Namespace, m); err != nil {
+	if err := s.hasRights(ctx, clusters, s.scope().Namespace, m); err != nil {
 		return err
 	}
 	again := clusters.Checks().Preflight(ctx, m)
@@ -80,9 +80,9 @@ func clusterCreatable(ctx context.Context, s *Subject) error {
 
 // freed returns what is deleted before the new cluster is created, on the same management cluster.
 func freed(s *Subject) proof.Deletion {
-	run := s.run
-	oldManagement := recovery.OutgoingPlan(run).Cluster.ManagementClusterSecretRef
-	if !equality.Semantic.DeepEqual(oldManagement, run.Status.Pinned.Plan.Cluster.ManagementClusterSecretRef) {
+	scope := s.scope()
+	oldManagement := scope.Old.Spec.Cluster.ManagementClusterSecretRef
+	if !equality.Semantic.DeepEqual(oldManagement, scope.Spec.Cluster.ManagementClusterSecretRef) {
 		return nil
 	}
 	return s.deletion
@@ -109,30 +109,30 @@ func (c *Checker) hasRights(ctx context.Context, clusters *capi.Clusters, namesp
 // noLeftovers refuses a run whose new manifests request what an earlier cluster may still use. The
 // cluster of a retry exists and may use it itself, so there it only adds notes.
 func noLeftovers(ctx context.Context, s *Subject) []Finding {
-	run := s.run
-	if run.Spec.Operation == v1beta1.OperationTeardown {
+	scope := s.scope()
+	if scope.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
-	incoming, outgoing := recovery.IncomingSide(run), recovery.OutgoingSide(run)
-	made, err := s.ClusterRecord(ctx, run.Namespace, incoming.Cluster)
+	incoming, outgoing := scope.Side, scope.Old
+	made, err := s.ClusterRecord(ctx, scope.Namespace, incoming.Cluster)
 	var replaced v1beta1.ClusterRecordSpec
 	if err == nil && outgoing.Cluster != incoming.Cluster {
-		replaced, err = s.ClusterRecord(ctx, run.Namespace, outgoing.Cluster)
+		replaced, err = s.ClusterRecord(ctx, scope.Namespace, outgoing.Cluster)
 	}
 	if err != nil {
 		return failure(err)
 	}
 	left := teardown.LeftSince(made, replaced)
-	if len(left) > 0 && s.Previous != nil && run.Spec.Operation != v1beta1.OperationDrill {
+	if len(left) > 0 && s.Previous != nil && scope.Operation != v1beta1.OperationDrill {
 		held := cmp.Or(made.IncarnationOf(s.Previous.UID).Ledger, replaced.IncarnationOf(s.Previous.UID).Ledger)
 		left = teardown.NotHeld(left, held)
 	}
-	collisions := teardown.Collide(left, s.Manifests.Rendered.State, run.Status.Pinned.Plan.Teardown.Loss.Waivers, s.Clock.Now())
+	collisions := teardown.Collide(left, s.Manifests.Rendered.State, scope.Spec.Teardown.Loss.Waivers, s.Clock.Now())
 	if s.Retried != nil {
 		s.Notes = append(s.Notes, collisions...)
 		return nil
 	}
-	if fault := teardown.JudgeLeftovers(run, collisions); fault != nil {
+	if fault := teardown.JudgeLeftovers(scope.Plan, collisions); fault != nil {
 		return failure(fault)
 	}
 	return nil

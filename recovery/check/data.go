@@ -29,12 +29,12 @@ func successorOf(s *Subject) *data.Successor {
 
 // surveyData returns the claims that the last backup of a run would have; nil if the run takes none.
 func (c *Checker) surveyData(
-	ctx context.Context, run *v1beta1.RecoveryRun, target engine.Target, m *rendering.Result, next data.Successor,
+	ctx context.Context, scope recovery.Scope, target engine.Target, m *rendering.Result, next data.Successor,
 ) (map[manifests.ID]loss.Backup, error) {
 	if m.Rendered.Data == nil || target.Simulated {
 		return nil, nil
 	}
-	memory, err := c.FactsOf(run.Namespace, recovery.OutgoingSide(run).Cluster).DataMemory(ctx)
+	memory, err := c.FactsOf(scope.Namespace, scope.Old.Cluster).DataMemory(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func (c *Checker) surveyData(
 	next.Unfilled = memory != nil && memory.Unfilled
 	backups, err := cluster.Survey(ctx, m.Rendered.Data, next)
 	for id, b := range backups {
-		if !recovery.BacksUp(run) && !next.Unfilled {
+		if !recovery.BacksUp(scope) && !next.Unfilled {
 			b.WhyNot = "the run takes no last backup, so the writes since the newest one are lost"
 			backups[id] = b
 		}
@@ -66,7 +66,7 @@ func dataRestorable(ctx context.Context, s *Subject) []Finding {
 		return failure(err)
 	}
 	// A last backup checks the archive on the live cluster, which may have followed Git to another one.
-	if memory != nil && (memory.Exact || memory.Unfilled || !recovery.BacksUp(run) || recovery.FailsOver(run)) {
+	if memory != nil && (memory.Exact || memory.Unfilled || !recovery.BacksUp(s.scope()) || recovery.FailsOver(run)) {
 		if err := plan.CheckStores(*memory); err != nil {
 			return refusal(v1beta1.ReasonNotRestored, "%v; nothing was deleted", err)
 		}
@@ -136,12 +136,12 @@ func promotionLasts(run *v1beta1.RecoveryRun, plan *data.Plan) error {
 // missedObjective returns why a failure of the cluster would lose too much now. It is empty if it would not, or
 // if the cluster does not answer.
 func missedObjective(ctx context.Context, s *Subject) string {
-	run := s.run
-	clusters, obs, err := s.Observe(ctx, run, recovery.OutgoingSide(run).Cluster)
+	scope := s.scope()
+	clusters, obs, err := s.Observe(ctx, scope, scope.Old.Cluster)
 	if err != nil || !obs.Exists {
 		return ""
 	}
-	config, health, _, err := reached(ctx, run, clusters, obs)
+	config, health, _, err := reached(ctx, scope, clusters, obs)
 	if err != nil || config == nil || health.Simulated {
 		return ""
 	}
@@ -153,7 +153,7 @@ func missedObjective(ctx context.Context, s *Subject) string {
 	if _, known := errors.AsType[*data.Error](err); known {
 		return err.Error()
 	}
-	if limit := run.Status.Pinned.Plan.Objective.LostWrites; limit != nil && age > limit.Duration {
+	if limit := scope.Spec.Objective.LostWrites; limit != nil && age > limit.Duration {
 		return fmt.Sprintf("the newest backup of %s lacks the writes of %s, and spec.objective.lostWrites allows %s",
 			volume, text.Duration(age), text.Duration(limit.Duration))
 	}

@@ -16,42 +16,42 @@ import (
 
 // nameFree checks that the temporary name of a drill is free.
 func nameFree(ctx context.Context, s *Subject) []Finding {
-	run := s.run
-	name := recovery.TargetName(run, run.Status.Pinned.Plan.Cluster.Name)
-	_, obs, err := s.Observe(ctx, run, name)
+	scope := s.scope()
+	name := scope.Target
+	_, obs, err := s.Observe(ctx, scope, name)
 	if err != nil {
 		return failure(err)
 	}
 	if !obs.Exists {
-		return failure(s.noMisdirectedDrill(ctx, run))
+		return failure(s.noMisdirectedDrill(ctx, scope))
 	}
 	return refusal(v1beta1.ReasonRequestRefused,
 		"Cluster %s/%s already has the temporary name of this drill; it was not changed. "+
 			"Delete it if it is unused, or start another drill, which gets another name",
-		run.Namespace, name)
+		scope.Namespace, name)
 }
 
 // noMisdirectedDrill refuses a drill while the Cluster of an earlier one exists in whose place another
 // cluster answered. The next drill would fail, too.
-func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1beta1.RecoveryRun) error {
-	record, err := c.ClusterRecord(ctx, run.Namespace, run.Status.Pinned.Plan.Cluster.Name)
+func (c *Checker) noMisdirectedDrill(ctx context.Context, scope recovery.Scope) error {
+	record, err := c.ClusterRecord(ctx, scope.Namespace, scope.Cluster)
 	left := record.MisdirectedDrill
 	if err != nil || left == "" {
 		return err
 	}
-	_, obs, err := c.Observe(ctx, run, left)
+	_, obs, err := c.Observe(ctx, scope, left)
 	if err != nil || !obs.Exists {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonDrillRefused,
 		"Cluster %s/%s of an earlier drill still exists, because another cluster answered in its place. "+
 			"Run refloat why for that drill to find out which one, then delete the Cluster",
-		run.Namespace, left)
+		scope.Namespace, left)
 }
 
 // isolated checks that a drill's cluster shares nothing with the live one.
 func isolated(ctx context.Context, s *Subject) []Finding {
-	clusters, live, err := s.Observe(ctx, s.run, s.run.Status.Pinned.Plan.Cluster.Name)
+	clusters, live, err := s.Observe(ctx, s.scope(), s.scope().Cluster)
 	if err != nil {
 		return failure(err)
 	}
@@ -77,7 +77,7 @@ func (c *Checker) pinOtherServers(ctx context.Context, run *v1beta1.RecoveryRun)
 	if run.Spec.Operation != v1beta1.OperationDrill {
 		return nil
 	}
-	clusters, err := c.ClustersOf(ctx, run, recovery.TargetName(run, run.Status.Pinned.Plan.Cluster.Name))
+	clusters, err := c.ClustersOf(ctx, recovery.ScopeOf(run), recovery.TargetName(run, run.Status.Pinned.Plan.Cluster.Name))
 	if err != nil {
 		return err
 	}
@@ -103,13 +103,12 @@ func (c *Checker) pinOtherServers(ctx context.Context, run *v1beta1.RecoveryRun)
 
 // drillable warns if a drill would be refused. A rebuild works all the same.
 func drillable(ctx context.Context, s *Subject) []Finding {
-	run := s.run.DeepCopy()
-	run.Spec.Operation = v1beta1.OperationDrill
-	s.Manifests.PinSources(run.Status.Pinned)
-	copied := s.subject(run)
+	scope := s.Manifests.Pin(s.scope())
+	scope.Operation, scope.Target = v1beta1.OperationDrill, recovery.DrillName(scope.Cluster, s.plan.UID)
+	copied := &Subject{Checker: s.Checker, plan: s.plan}
 	var err error
-	if copied.Manifests, err = s.Renderer.RenderFrozen(ctx, run, s.Manifests.Rendered.Commit, nil); err == nil {
-		err = cmp.Or(s.noMisdirectedDrill(ctx, run), errorOf(isolated(ctx, copied)))
+	if copied.Manifests, err = s.Renderer.RenderFrozen(ctx, scope, s.Manifests.Rendered.Commit, nil); err == nil {
+		err = cmp.Or(s.noMisdirectedDrill(ctx, scope), errorOf(isolated(ctx, copied)))
 	}
 	if fault := recovery.AsFault(err); fault != nil {
 		return warning("a drill would be refused: "+fault.Message, "")

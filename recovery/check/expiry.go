@@ -112,9 +112,9 @@ func secretsOf(plan v1beta1.RecoveryPlanSpec) (all []planSecret) {
 
 // secretDates reads the Secrets of the plan. It skips missing ones, which other checks report.
 func secretDates(ctx context.Context, s *Subject) (dates []verdict.Expiry, verify *source.Verify, unreadable []Finding) {
-	plan := s.run.Status.Pinned.Plan
+	plan := s.scope().Spec
 	for _, named := range secretsOf(plan) {
-		read, err := s.Secret(ctx, s.run, named.name, named.field)
+		read, err := s.Secret(ctx, s.scope(), named.name, named.field)
 		if err != nil {
 			unreadable = append(unreadable, unlessFault(err)...)
 			continue
@@ -130,7 +130,7 @@ func secretDates(ctx context.Context, s *Subject) (dates []verdict.Expiry, verif
 		}
 	}
 	if v := plan.Source.Verify; v != nil {
-		signers, err := s.Secret(ctx, s.run, v.SecretRef.Name, "spec.source.verify.secretRef")
+		signers, err := s.Secret(ctx, s.scope(), v.SecretRef.Name, "spec.source.verify.secretRef")
 		if err != nil {
 			return dates, nil, append(unreadable, unlessFault(err)...)
 		}

@@ -50,7 +50,7 @@ func TestExpiring(t *testing.T) {
 	plan.Spec.Source.Verify = &v1beta1.GitVerification{SecretRef: v1beta1.LocalSecretReference{Name: "signers"}}
 	plan.Spec.Cluster.ManagementClusterSecretRef = &v1beta1.LocalSecretReference{Name: "far"}
 	plan.Spec.Failover = &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{SecretRef: &v1beta1.LocalSecretReference{Name: "hook"}}, {SecretRef: &v1beta1.LocalSecretReference{Name: "rotated"}}}}
-	s := &Subject{Checker: &Checker{Access: &access.Access{Reader: reader}}, run: rebuildOf(plan), now: march(2030)}
+	s := &Subject{Checker: &Checker{Access: &access.Access{Reader: reader}}, plan: plan, now: march(2030)}
 	s.Manifests = &rendering.Result{Rendered: &engine.Rendered{
 		SignedBy: []source.Signature{{Method: source.MethodOpenPGP, Key: "ABCD", Expires: march(2031)}},
 		Cluster:  []template.Source{{Object: &unstructured.Unstructured{Object: map[string]any{"kind": "KubeadmConfig", "spec": map[string]any{"ca": ca(2035)}}}}},

@@ -87,7 +87,7 @@ func unfinishedFailover(ctx context.Context, s *Subject) (v1beta1.PendingFailove
 	if err != nil || pending.Cluster == "" {
 		return pending, "", err
 	}
-	_, obs, err := s.Observe(ctx, s.run, pending.Cluster)
+	_, obs, err := s.Observe(ctx, s.scope(), pending.Cluster)
 	return pending, record.Continues(pending, s.Manifests.Rendered.ClusterDigest, obs), err
 }
 
@@ -110,7 +110,7 @@ func continueFailover(ctx context.Context, s *Subject, pending v1beta1.PendingFa
 	}
 	s.Retried.Phase = failed.Status.Failure.Phase
 	if failed.Status.Pinned.FrozenSecret != "" && failed.Status.Pinned.Commit == s.Manifests.Rendered.Commit {
-		s.Manifests, err = s.Renderer.RenderAs(ctx, s.run, failed)
+		s.Manifests, err = s.Renderer.RenderAs(ctx, s.scope(), failed)
 	}
 	return err
 }
@@ -118,9 +118,9 @@ func continueFailover(ctx context.Context, s *Subject, pending v1beta1.PendingFa
 // standby returns the cluster that takes over if it already exists; nil if it has to be created.
 func standby(ctx context.Context, s *Subject) (*v1beta1.Incarnation, error) {
 	run := s.run
-	clusters, obs, err := s.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+	clusters, obs, err := s.Observe(ctx, s.scope(), run.Status.Pinned.Plan.Cluster.Name)
 	if err == nil {
-		err = s.ownCluster(ctx, run, obs)
+		err = s.ownCluster(ctx, s.scope(), obs)
 	}
 	if err != nil || !obs.Exists {
 		return nil, err
@@ -192,11 +192,11 @@ func remedy(run *v1beta1.RecoveryRun) string {
 // comparison is repeated after the fence.
 func verifyStandby(ctx context.Context, s *Subject) error {
 	run := s.run
-	target, err := s.Reach(ctx, run, *s.Target, capi.RoleApplier, capi.RoleVerifier)
+	target, err := s.Reach(ctx, s.scope(), *s.Target, capi.RoleApplier, capi.RoleVerifier)
 	if err != nil {
 		return err
 	}
-	settings, err := s.Manifests.VerifySettings(ctx, s.Access, run, s.Target.Name, false)
+	settings, err := s.Manifests.VerifySettings(ctx, s.Access, s.scope(), s.Target.Name, false)
 	if err != nil {
 		return err
 	}
@@ -288,27 +288,13 @@ func (c *Checker) OutgoingManifests(ctx context.Context, run *v1beta1.RecoveryRu
 // renderOld renders the plan of the old cluster. A run that does without Git does so for this plan, too, if
 // that has a recovery point.
 func (c *Checker) renderOld(ctx context.Context, run *v1beta1.RecoveryRun) (*rendering.Result, error) {
-	old := asOutgoing(run)
-	if distrusted := recovery.AfterAttack(old); distrusted || run.Status.Pinned.Point != "" {
+	old := recovery.ScopeOf(run).Outgoing()
+	if distrusted := old.AfterAttack(); distrusted || run.Status.Pinned.Point != "" {
 		if m, err := c.replay(ctx, old, ""); err == nil || distrusted {
 			return m, err
 		}
 	}
 	return c.Renderer.Render(ctx, old, "")
-}
-
-// asOutgoing returns the rebuild that would bring back the old cluster of a failover.
-func asOutgoing(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
-	as, record := run.DeepCopy(), run.Status.Failover
-	as.Spec.PlanRef.Name, as.Spec.Operation, as.Spec.Failover = record.From.Plan, v1beta1.OperationRebuild, nil
-	as.Status.Failover, as.Status.Target = nil, nil
-	as.Status.Pinned = &v1beta1.PinnedInputs{
-		PlanUID:          record.From.UID,
-		Plan:             as.Status.Pinned.FromPlan,
-		CompromisedSince: record.FromCompromisedSince,
-	}
-	as.Status.Pinned.Plan.Failover = nil // it may be that of another plan
-	return as
 }
 
 // sameState reports whether one rendering is valid for both plans. With charts it is not, because

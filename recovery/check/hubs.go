@@ -18,11 +18,11 @@ const checkHub = 10 * time.Second
 // hubsLetGo checks that each hub answers and allows what a rebuild needs. It calls no hook. A run learns the same when it
 // detaches the cluster.
 func hubsLetGo(ctx context.Context, s *Subject) (found []Finding) {
-	plan := s.run.Status.Pinned.Plan
+	plan := s.scope().Spec
 	if len(plan.Hubs) == 0 {
 		return nil
 	}
-	_, cluster, err := s.Observe(ctx, s.run, plan.Cluster.Name)
+	_, cluster, err := s.Observe(ctx, s.scope(), plan.Cluster.Name)
 	if err != nil {
 		return failure(err)
 	}
@@ -37,7 +37,7 @@ func askHub(ctx context.Context, s *Subject, h v1beta1.Hub) (hub.Checked, error)
 	ctx, cancel := context.WithTimeout(ctx, checkHub)
 	defer cancel()
 	request := hub.Request{Hub: h, Plan: s.plan.Namespace + "/" + s.plan.Name, Cluster: s.plan.Spec.Cluster.Name}
-	return hub.Caller{Hooks: hook.Sender{Secret: s.Secret}}.Check(ctx, s.run, request)
+	return hub.Caller{Hooks: hook.Sender{Secret: s.Secret}}.Check(ctx, s.scope(), request)
 }
 
 // judgeHub judges the check of a hub. Only a refusal to detach an existing cluster stops a run.

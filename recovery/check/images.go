@@ -69,15 +69,15 @@ func shortTimeoutOf(run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) tim
 // imagesPullable asks the registries for the images of the commit. It runs before lint, which uses the
 // answers.
 func imagesPullable(ctx context.Context, s *Subject) []Finding {
-	policy := s.run.Status.Pinned.Plan.Check.Images
+	policy := s.scope().Spec.Check.Images
 	if s.Images.Registries == nil || policy == v1beta1.ImagesSkip {
 		return nil
 	}
-	secrets, err := s.BootstrapSecretData(ctx, s.run)
+	secrets, err := s.BootstrapSecretData(ctx, s.scope())
 	if err != nil {
 		return failure(err)
 	}
-	mirrors, err := s.Mirrors(ctx, s.run)
+	mirrors, err := s.Mirrors(ctx, s.scope())
 	if err != nil {
 		return failure(err)
 	}

@@ -20,7 +20,7 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 	known, err := s.record(ctx)
 	failed, formerErr := record.FailedCommit(ctx, s.Access, &known, s.plan)
 	found, m := failure(cmp.Or(err, formerErr)), s.Manifests.Rendered
-	if failed != nil && s.run.Status.Pinned.Point != "" && failed.Digest != m.RebuildDigest {
+	if failed != nil && s.scope().Point != "" && failed.Digest != m.RebuildDigest {
 		failed = nil // see FailedCommit.IsAbout
 	}
 	s.failed = failed

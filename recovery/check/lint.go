@@ -26,12 +26,12 @@ func passesLint(ctx context.Context, s *Subject) []Finding {
 		objects = s.Manifests.Rendered
 	case fetched:
 		s.verdict.BrokenCommit = broken.Commit
-		objects, _ = s.Renderer.ForLint(ctx, s.run) // the error of the whole rendering is a blocker already
+		objects, _ = s.Renderer.ForLint(ctx, s.scope()) // the error of the whole rendering is a blocker already
 	}
 	if objects == nil {
 		return nil
 	}
-	report, err := s.Engine.Lint(objects, s.run.Status.Pinned.Plan, s.now)
+	report, err := s.Engine.Lint(objects, s.scope().Spec, s.now)
 	if err != nil {
 		return failure(err)
 	}

@@ -53,7 +53,7 @@ func loginsWork(ctx context.Context, s *Subject) (found []Finding) {
 // tryLogin returns the answer of a repository. Checks of one namespace share it, as they do for their own repositories.
 func tryLogin(ctx context.Context, s *Subject, l gitops.Login) error {
 	request := engine.RenderRequest{
-		Source: v1beta1.GitSource{URL: l.URL}, Access: engine.Access{Auth: l.Auth}, Namespace: s.run.Namespace, Since: s.Renderer.Since,
+		Source: v1beta1.GitSource{URL: l.URL}, Access: engine.Access{Auth: l.Auth}, Namespace: s.scope().Namespace, Since: s.Renderer.Since,
 	}
 	answers, err := s.Engine.Probe(ctx, request, loginLimit)
 	if err != nil || len(answers) == 0 {
@@ -64,12 +64,12 @@ func tryLogin(ctx context.Context, s *Subject, l gitops.Login) error {
 
 // admitting returns the remotes of the plan's repository that answer to the plan's own credentials.
 func admitting(ctx context.Context, s *Subject) (remotes []string) {
-	src := s.run.Status.Pinned.Plan.Source
-	access, err := s.Source(ctx, s.run, src)
+	src := s.scope().Spec.Source
+	access, err := s.Source(ctx, s.scope(), src)
 	if err != nil {
 		return nil // another check reports it
 	}
-	request := engine.RenderRequest{Source: src, Access: access, Namespace: s.run.Namespace, Since: s.Renderer.Since}
+	request := engine.RenderRequest{Source: src, Access: access, Namespace: s.scope().Namespace, Since: s.Renderer.Since}
 	answers, _ := s.Engine.Probe(ctx, request, loginLimit) // the rendering accepted the same source
 	for _, a := range answers {
 		if a.Err == nil {

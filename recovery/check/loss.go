@@ -36,7 +36,7 @@ func checkLoss(ctx context.Context, s *Subject) []Finding {
 	}
 	began := s.Clock.Now()
 	next := *cmp.Or(s.successor, successorOf(s))
-	found, err := s.findLoss(ctx, run, s.Previous, s.Manifests, next)
+	found, err := s.findLoss(ctx, s.scope(), s.Previous, s.Manifests, next)
 	if err == nil && found.Preview != nil {
 		found, err = lossBesideGit(ctx, s, next, found), identifiedSince(ctx, s)
 	}
@@ -81,7 +81,7 @@ func keepSecrets(ctx context.Context, s *Subject) error {
 	}
 	bounded, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	err := s.Renderer.KeepSecrets(bounded, s.run, *s.Previous)
+	err := s.Renderer.KeepSecrets(bounded, s.scope(), *s.Previous)
 	if err != nil && !intent.Graceful() {
 		s.Notes = append(s.Notes, fmt.Sprintf("the kept Secrets may be outdated: %v", err))
 		return ctx.Err()
@@ -116,7 +116,7 @@ func identifiedSince(ctx context.Context, s *Subject) error {
 	if s.Previous.KubeSystemUID != "" {
 		return nil
 	}
-	clusters, obs, err := s.Observe(ctx, s.run, s.Previous.Name)
+	clusters, obs, err := s.Observe(ctx, s.scope(), s.Previous.Name)
 	if err != nil {
 		return err
 	}
@@ -134,14 +134,14 @@ func identifiedSince(ctx context.Context, s *Subject) error {
 // findLoss checks the live cluster. An unreadable cluster is not an error, because the plan may
 // allow that. Errors are Faults, or may pass.
 func (c *Checker) findLoss(
-	ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation, m *rendering.Result, next data.Successor,
+	ctx context.Context, scope recovery.Scope, previous *v1beta1.Incarnation, m *rendering.Result, next data.Successor,
 ) (teardown.LossFound, error) {
-	none, inc := teardown.LossFound{}, access.Incarnation(run, previous)
-	clusters, obs, err := c.Observe(ctx, run, inc.Name)
+	none, inc := teardown.LossFound{}, access.Incarnation(scope.Namespace, previous)
+	clusters, obs, err := c.Observe(ctx, scope, inc.Name)
 	if err != nil {
 		return none, err
 	}
-	config, health, unreadable, err := reached(ctx, run, clusters, obs)
+	config, health, unreadable, err := reached(ctx, scope, clusters, obs)
 	if err != nil || config == nil {
 		return unreadable, err
 	}
@@ -150,7 +150,7 @@ func (c *Checker) findLoss(
 			"the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s)",
 			inc, health.KubeSystemUID, pinned)
 	}
-	plan := recovery.OutgoingPlan(run)
+	plan := scope.Old.Spec
 	addOns, err := m.AddOns(ctx, clusters, inc.Name)
 	if err != nil {
 		return none, err
@@ -168,7 +168,7 @@ func (c *Checker) findLoss(
 	target, limited := c.Readable(bounded, config, previous)
 	target.Simulated = health.Simulated
 	var preview *loss.Preview
-	if settings.Rules.Backups, err = c.surveyData(bounded, run, target, m, next); err == nil {
+	if settings.Rules.Backups, err = c.surveyData(bounded, scope, target, m, next); err == nil {
 		preview, err = c.Engine.Loss(bounded, m.Rendered, target, settings)
 	}
 	switch {
@@ -186,7 +186,7 @@ func (c *Checker) findLoss(
 // reached connects to a cluster that is about to be deleted. If config is nil, the cluster cannot
 // be read for the reason in unreadable, or there is nothing to lose.
 func reached(
-	ctx context.Context, run *v1beta1.RecoveryRun, clusters *capi.Clusters, obs capi.Observation,
+	ctx context.Context, scope recovery.Scope, clusters *capi.Clusters, obs capi.Observation,
 ) (config *rest.Config, health capi.Health, unreadable teardown.LossFound, err error) {
 	config, err = access.ConnectAnyway(ctx, clusters, obs)
 	going := !obs.DeletingSince.IsZero()
@@ -201,7 +201,7 @@ func reached(
 	}
 	health, err = clusters.Workloads().Identify(ctx, config)
 	_, lost := errors.AsType[*capi.IdentityChangedError](err)
-	if recovery.AsFault(err) != nil && !(lost && recovery.IntentOf(run).Dead()) {
+	if recovery.AsFault(err) != nil && !(lost && scope.Intent.Dead()) {
 		return nil, health, unreadable, err
 	}
 	if err != nil {

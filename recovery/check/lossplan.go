@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
@@ -54,14 +55,13 @@ func PreviewLoss(ctx context.Context, a *access.Access, e engine.Engine, plan *v
 	if !obs.Exists {
 		return nil, fmt.Errorf("Cluster %s %w", obs.Incarnation, ErrNothingToLose)
 	}
-	run := access.AsRun(plan)
-	run.Name, run.Spec.Operation = "preview", v1beta1.OperationTeardown
-	m, err := r.Renderer.Render(ctx, run, "")
+	scope := recovery.PlanScope(plan)
+	m, err := r.Renderer.Render(ctx, scope, "")
 	if err != nil {
 		return nil, err
 	}
 	previous := &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: obs.KubeSystemUID}
-	found, err := r.findLoss(ctx, run, previous, m, data.Successor{Plan: m.Rendered.Data})
+	found, err := r.findLoss(ctx, scope, previous, m, data.Successor{Plan: m.Rendered.Data})
 	if err != nil {
 		return nil, err
 	}

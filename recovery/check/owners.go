@@ -25,11 +25,11 @@ func findOwners(ctx context.Context, s *Subject) []Finding {
 	}
 	ownersOfCompromised(ctx, s)
 	name := s.Manifests.Cluster.Name
-	clusters, err := s.ClustersOf(ctx, s.run, name)
+	clusters, err := s.ClustersOf(ctx, s.scope(), name)
 	if err != nil {
 		return failure(err)
 	}
-	found, err := clusters.GitOps().SuspendedOwners(ctx, capi.Incarnation{Namespace: s.run.Namespace, Name: name})
+	found, err := clusters.GitOps().SuspendedOwners(ctx, capi.Incarnation{Namespace: s.scope().Namespace, Name: name})
 	if s.addOwners(name, found) != nil { // annotations of other tenants must not stop a rebuild
 		s.Owners = s.Owners[:mostOwners]
 		s.Notes = append(s.Notes, fmt.Sprintf("%d objects name Cluster %s in the annotation %s; Refloat resumes at most %d",
@@ -39,22 +39,22 @@ func findOwners(ctx context.Context, s *Subject) []Finding {
 }
 
 func ownersOfPrevious(ctx context.Context, s *Subject) error {
-	run := s.run
-	if !s.previousExists() || !recovery.IntentOf(run).Deletes() {
+	scope := s.scope()
+	if !s.previousExists() || !scope.Intent.Deletes() {
 		return nil
 	}
-	clusters, err := s.ClustersOf(ctx, run, s.Previous.Name)
-	if capi.Silent(err) && recovery.FailsOver(run) {
+	clusters, err := s.ClustersOf(ctx, scope, s.Previous.Name)
+	if capi.Silent(err) && scope.FailsOver() {
 		return nil // the fence decides about a management cluster that was lost meanwhile
 	}
 	if err != nil {
 		return err
 	}
 	m := s.Manifests.Cluster
-	if recovery.FailsOver(run) {
+	if scope.FailsOver() {
 		m = nil // they are those of the incoming cluster
 	}
-	found, notes, err := clusters.GitOps().Owners(ctx, access.Incarnation(run, s.Previous), m)
+	found, notes, err := clusters.GitOps().Owners(ctx, access.Incarnation(scope.Namespace, s.Previous), m)
 	s.Notes = append(s.Notes, notes...)
 	return cmp.Or(err, s.addOwners(s.Previous.Name, found))
 }
@@ -67,9 +67,9 @@ func ownersOfCompromised(ctx context.Context, s *Subject) {
 		return
 	}
 	var found []owners.Ref
-	clusters, err := s.ClustersOf(ctx, s.run, old.Name)
+	clusters, err := s.ClustersOf(ctx, s.scope(), old.Name)
 	if err == nil {
-		found, _, err = clusters.GitOps().Owners(ctx, capi.Incarnation{Namespace: s.run.Namespace, Name: old.Name, UID: old.UID}, nil)
+		found, _, err = clusters.GitOps().Owners(ctx, capi.Incarnation{Namespace: s.scope().Namespace, Name: old.Name, UID: old.UID}, nil)
 	}
 	if err = cmp.Or(err, s.addOwners(old.Name, found)); err != nil {
 		warning := fmt.Sprintf("if Flux or Argo CD applies Cluster %s, suspend it yourself: %v", old.Name, err)

@@ -13,22 +13,22 @@ import (
 )
 
 // ownCluster refuses the name of a cluster that is not certain to be the plan's.
-func (c *Checker) ownCluster(ctx context.Context, run *v1beta1.RecoveryRun, obs capi.Observation) error {
+func (c *Checker) ownCluster(ctx context.Context, scope recovery.Scope, obs capi.Observation) error {
 	if obs.Foreign != nil {
 		return obs.Foreign
 	}
 	if obs.Plan != "" {
 		return nil
 	}
-	plan := recovery.PlanOf(run, obs.Name)
-	if err := c.onlyCluster(ctx, run, plan, obs.Name); err != nil {
+	plan := scope.SideOf(obs.Name).Plan
+	if err := c.onlyCluster(ctx, scope, plan, obs.Name); err != nil {
 		return err
 	}
-	sharing, err := c.SharingPlans(ctx, run.Namespace, plan, obs.Name)
+	sharing, err := c.SharingPlans(ctx, scope.Namespace, plan, obs.Name)
 	if err != nil || len(sharing) == 0 {
 		return err
 	}
-	record, err := c.ClusterRecord(ctx, run.Namespace, obs.Name)
+	record, err := c.ClusterRecord(ctx, scope.Namespace, obs.Name)
 	if err != nil {
 		return err
 	}
@@ -40,17 +40,17 @@ func (c *Checker) ownCluster(ctx context.Context, run *v1beta1.RecoveryRun, obs 
 
 // onlyCluster refuses a name while the plan has a Cluster under another one. After a typo, a run would
 // otherwise take the plan's cluster for gone, and start a second one beside it.
-func (c *Checker) onlyCluster(ctx context.Context, run *v1beta1.RecoveryRun, plan, name string) error {
-	clusters, err := c.ClustersOf(ctx, run, name)
+func (c *Checker) onlyCluster(ctx context.Context, scope recovery.Scope, plan, name string) error {
+	clusters, err := c.ClustersOf(ctx, scope, name)
 	if err != nil {
 		return err
 	}
-	other, err := clusters.Catalog().OfPlan(ctx, run.Namespace, plan)
-	isolatesIt := recovery.AfterAttack(run) && run.Spec.Operation == v1beta1.OperationRebuild
+	other, err := clusters.Catalog().OfPlan(ctx, scope.Namespace, plan)
+	isolatesIt := scope.AfterAttack() && scope.Operation == v1beta1.OperationRebuild
 	if other == nil || other.Name == name || isolatesIt {
 		return err
 	}
-	if recovery.AfterAttack(run) {
+	if scope.AfterAttack() {
 		return recovery.Faultf(v1beta1.ReasonInvalid,
 			"the compromised Cluster %s is not isolated yet, and no run deletes it. To isolate and replace it: refloat rebuild %s",
 			other, plan)
@@ -64,16 +64,16 @@ func (c *Checker) onlyCluster(ctx context.Context, run *v1beta1.RecoveryRun, pla
 // proveOwnership makes the proof that the deletion makes again, so that a run fails before it drains or
 // fences anything.
 func proveOwnership(ctx context.Context, s *Subject) []Finding {
-	run := s.run
-	if s.Previous == nil || !recovery.IntentOf(run).Deletes() {
+	scope := s.scope()
+	if s.Previous == nil || !scope.Intent.Deletes() {
 		return nil
 	}
 	m := s.Manifests.Cluster
-	if recovery.FailsOver(run) {
+	if scope.FailsOver() {
 		m = nil // they are those of the incoming cluster
 	}
-	clusters, obs, err := s.Observe(ctx, run, s.Previous.Name)
-	if capi.Silent(err) && recovery.FailsOver(run) {
+	clusters, obs, err := s.Observe(ctx, scope, s.Previous.Name)
+	if capi.Silent(err) && scope.FailsOver() {
 		return nil // nothing can be deleted there, and the fence decides
 	}
 	if err != nil {
@@ -90,11 +90,11 @@ func proveOwnership(ctx context.Context, s *Subject) []Finding {
 // previousOwned finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
 // not matter, and neither does the plan's teardown policy, which is a decision and not a fault.
 func previousOwned(ctx context.Context, s *Subject) []Finding {
-	clusters, obs, err := s.Observe(ctx, s.run, s.run.Status.Pinned.Plan.Cluster.Name)
+	clusters, obs, err := s.Observe(ctx, s.scope(), s.scope().Cluster)
 	if err != nil {
 		return failure(err)
 	}
-	if err := s.hasRights(ctx, clusters, s.run.Namespace, nil); err != nil {
+	if err := s.hasRights(ctx, clusters, s.scope().Namespace, nil); err != nil {
 		s.unproven = true
 		return failure(err)
 	}
@@ -102,7 +102,7 @@ func previousOwned(ctx context.Context, s *Subject) []Finding {
 		s.Previous = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID}
 		err = cmp.Or(notPaused(obs), clusters.Workloads().RefuseHome(ctx, obs.Incarnation))
 	}
-	if err = cmp.Or(s.ownCluster(ctx, s.run, obs), err); err == nil && obs.Exists {
+	if err = cmp.Or(s.ownCluster(ctx, s.scope(), obs), err); err == nil && obs.Exists {
 		return kubeconfigWorks(ctx, clusters, obs)
 	}
 	return failure(err)

@@ -13,7 +13,6 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // planLimit limits all checks of a plan. Those that were not made by then are unknown.
@@ -29,8 +28,7 @@ func (c *Checker) CheckPlan(ctx context.Context, plan *v1beta1.RecoveryPlan, sin
 	ctx, cancel := context.WithTimeout(capi.Advisory(ctx, since), planLimit)
 	defer cancel()
 
-	s := c.subject(rebuildOf(plan))
-	s.plan, s.now = plan, c.Clock.Now()
+	s := &Subject{Checker: c, plan: plan.DeepCopy(), now: c.Clock.Now()}
 	s.registries.query = images.Query{Retry: verdict.Requested(plan)} // refloat check --now sees a fix at once
 	findings := s.all(ctx, commits|plans|forecasts)
 
@@ -44,17 +42,9 @@ func (c *Checker) CheckPlan(ctx context.Context, plan *v1beta1.RecoveryPlan, sin
 	return v
 }
 
-// rebuildOf returns the rebuild that would be started now.
-func rebuildOf(plan *v1beta1.RecoveryPlan) *v1beta1.RecoveryRun {
-	run := access.AsRun(plan.DeepCopy())
-	run.Name, run.UID, run.Spec.Operation = plan.Name, plan.UID, v1beta1.OperationRebuild
-	run.Status.Pinned.PlanGeneration = plan.Generation
-	return run
-}
-
 // managementUsable checks that the plan's management cluster can be used. A rebuild would not reach a silent one either.
 func managementUsable(ctx context.Context, s *Subject) []Finding {
-	_, err := s.ClustersOf(ctx, s.run, s.run.Status.Pinned.Plan.Cluster.Name)
+	_, err := s.ClustersOf(ctx, s.scope(), s.scope().Cluster)
 	s.cutOff = err != nil
 	if recovery.AsFault(err) != nil || capi.Silent(err) {
 		return blocker(err.Error(), "")
@@ -77,7 +67,7 @@ func activeKnown(ctx context.Context, s *Subject) []Finding {
 // orderPossible checks that the plans in spec.after exist, and do not wait for each other. It asks the API server, because
 // a shard caches only its own plans. A failover has passed the order of its own plan before it starts.
 func orderPossible(ctx context.Context, s *Subject) []Finding {
-	if recovery.FailsOver(s.run) {
+	if s.scope().FailsOver() {
 		return nil
 	}
 	graph := planorder.Graph{s.plan.Name: s.plan.Spec.After}
@@ -106,7 +96,7 @@ func orderPossible(ctx context.Context, s *Subject) []Finding {
 // approvalsCount warns if the deletion of the cluster needs an approval, and approvals do not count. A lost cluster can be
 // rebuilt without one.
 func approvalsCount(ctx context.Context, s *Subject) []Finding {
-	if s.Demand == nil && s.run.Status.Pinned.Plan.Teardown.Policy != v1beta1.TeardownNeedsApproval {
+	if s.Demand == nil && s.scope().Spec.Teardown.Policy != v1beta1.TeardownNeedsApproval {
 		return nil
 	}
 	why, err := admission.Unproven(ctx, s.Reader, time.Time{})

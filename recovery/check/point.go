@@ -11,7 +11,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -27,7 +26,7 @@ const fetchTimeout = time.Minute
 // checkSource makes the checks of a run with Git or with a recovery point.
 func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*Subject, error) {
 	if run.Spec.Point != nil || recovery.AfterAttack(run) {
-		q, err := c.Renderer.Query(ctx, run)
+		q, err := c.Renderer.Query(ctx, recovery.ScopeOf(run).Side)
 		if err != nil {
 			return c.subject(run), err
 		}
@@ -45,7 +44,7 @@ func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*S
 	case recovery.MayFallBack(run):
 		return c.fallBack(ctx, run, s, err)
 	case recovery.IntentOf(run).Automated(), run.Spec.Operation == v1beta1.OperationTeardown:
-	case (s.badCommit || s.silent) && c.hasPoint(ctx, run, ""):
+	case (s.badCommit || s.silent) && c.hasPoint(ctx, recovery.ScopeOf(run), ""):
 		return s, withRemark(err, "To use the last verified recovery point instead, start a run with --last-verified")
 	}
 	return s, err
@@ -56,7 +55,7 @@ func leaveTimeForPoint(ctx context.Context, s *Subject) (context.Context, contex
 	run := s.run
 	deadline := recovery.Deadline(run)
 	pointPossible := !deadline.IsZero() && s.Renderer.Points != nil && run.Status.Pinned.Point == ""
-	if !pointPossible || !recovery.MayFallBack(run) || !s.hasPoint(ctx, run, "") {
+	if !pointPossible || !recovery.MayFallBack(run) || !s.hasPoint(ctx, s.scope(), "") {
 		return context.WithCancel(ctx)
 	}
 	return context.WithTimeout(ctx, deadline.Sub(s.Clock.Now())/2)
@@ -74,17 +73,18 @@ func (c *Checker) checkPoint(
 		return c.subject(run), err
 	}
 	fromGit := run // the point has the reference of its time
-	run = rendering.PinPoint(run, p)
+	run = run.DeepCopy()
 	pinned := run.Status.Pinned
+	pinned.Plan, pinned.Point, pinned.Unpromoted = recovery.UsePoint(pinned.Plan, p.Spec), p.Name, ""
 	use := recovery.PointUse{Commit: p.Commit, Verified: p.Verified, Skipped: skipped}
 	recovery.RecordPointUsed(run, use, c.Clock.Now())
-	pinned.Suspension = recovery.SuspensionFor(run, use, func() string { return c.head(ctx, fromGit) })
+	pinned.Suspension = recovery.SuspensionFor(run, use, func() string { return c.head(ctx, recovery.ScopeOf(fromGit)) })
 	s := c.subject(run)
 	s.point, s.PointUse = p, use
 	if err = s.untilBlocked(ctx, occasionOf(run)); err == nil && damaged != nil {
 		s.Manifests.Rendered.Warn("a recovery point was passed over: " + damaged.Error())
 	}
-	if err == nil && !s.Manifests.Suspends(run) {
+	if err == nil && !s.Manifests.Suspends(recovery.ScopeOf(run)) {
 		pinned.Suspension = nil
 	}
 	return s, err
@@ -93,7 +93,7 @@ func (c *Checker) checkPoint(
 // checkLastPoint checks the last verified point. If that no longer renders, for example with a rotated key, it
 // checks the newest, which the last deletion has stored for this reason.
 func (c *Checker) checkLastPoint(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Subject, error) {
-	q, err := c.Renderer.Query(ctx, run)
+	q, err := c.Renderer.Query(ctx, recovery.ScopeOf(run).Side)
 	if err != nil {
 		return c.subject(run), err
 	}
@@ -157,7 +157,7 @@ func onlyFailedCluster(ctx context.Context, s *Subject) error {
 func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, current *Subject, failed error) (*Subject, error) {
 	current.HasFallback = failed == nil &&
 		run.Spec.Operation != v1beta1.OperationTeardown &&
-		c.hasPoint(ctx, run, current.Manifests.Rendered.Commit)
+		c.hasPoint(ctx, recovery.ScopeOf(run), current.Manifests.Rendered.Commit)
 	skipped := current.unusableCommit(failed)
 	if skipped == nil || !pointMayDecide(ctx, current) {
 		return current, failed
@@ -241,11 +241,11 @@ func lossBesideGit(ctx context.Context, s *Subject, next data.Successor, found t
 	if failed := run.Spec.Skipped; failed != nil && !recovery.FailsOver(run) { // the branch may have moved on
 		commit = failed.Commit
 	}
-	current, err := s.Renderer.RenderFrozen(bounded, rebuildOf(plan), commit, nil)
+	current, err := s.Renderer.RenderFrozen(bounded, recovery.PlanScope(plan), commit, nil)
 	if err != nil {
 		return found
 	}
-	fromGit, err := s.findLoss(ctx, run, s.Previous, current, next)
+	fromGit, err := s.findLoss(ctx, s.scope(), s.Previous, current, next)
 	if refused, _ := teardown.JudgeLoss(run, s.Previous.Name, fromGit); err != nil || fromGit.Preview == nil || refused != nil {
 		return found
 	}
@@ -254,10 +254,10 @@ func lossBesideGit(ctx context.Context, s *Subject, next data.Successor, found t
 
 // hasPoint reports whether a run could use a point that is verified, or that has another commit than the given one.
 // It has little time, because the answer must not delay the run.
-func (c *Checker) hasPoint(ctx context.Context, run *v1beta1.RecoveryRun, commit string) bool {
+func (c *Checker) hasPoint(ctx context.Context, scope recovery.Scope, commit string) bool {
 	ctx, cancel := context.WithTimeout(ctx, storeLook)
 	defer cancel()
-	q, err := c.Renderer.Query(ctx, run)
+	q, err := c.Renderer.Query(ctx, scope.Side)
 	if err != nil {
 		return false
 	}

@@ -20,21 +20,21 @@ const maxBlockers = 16
 
 // pointStored adds a blocker unless the store returns a point that brings the cluster back (design rule 18).
 func pointStored(ctx context.Context, s *Subject) []Finding {
-	run := s.run
+	scope := s.scope()
 	if s.Renderer.Points == nil || !s.needsPoint(ctx) {
 		return nil
 	}
 	bounded, cancel := context.WithTimeout(ctx, storeLimit)
 	defer cancel()
 	m := s.Manifests
-	if recovery.FailsOver(run) { // the manifests are those of the other cluster
-		run, m = asOutgoing(run), nil
+	if scope.FailsOver() { // the manifests are those of the other cluster
+		scope, m = scope.Outgoing(), nil
 	}
-	if err := s.ensurePoint(bounded, run, m); err != nil {
+	if err := s.ensurePoint(bounded, scope, m); err != nil {
 		others := slices.DeleteFunc(slices.Clone(s.Blockers), aboutPoint)
 		s.Blockers = slices.Insert(others[:min(len(others), maxBlockers-1)], 0, v1beta1.Finding{
 			Check: checkRecoveryPoint, Severity: v1beta1.SeverityBlocker,
-			Message: text.Shorten(fmt.Sprintf("no recovery point is stored for plan %s: %v", run.Spec.PlanRef.Name, err), recovery.MaxWaiting),
+			Message: text.Shorten(fmt.Sprintf("no recovery point is stored for plan %s: %v", scope.Plan, err), recovery.MaxWaiting),
 		})
 	}
 	return failure(ctx.Err())
@@ -61,37 +61,37 @@ func (s *Subject) needsPoint(ctx context.Context) bool {
 // ensurePoint reads the last verified point back and renders it. It does the same with a new point of the run's
 // manifests if that fails, and before a teardown of other manifests, because the cluster may have followed Git
 // for months since it was verified. If m is nil, it is rendered when it is needed.
-func (c *Checker) ensurePoint(ctx context.Context, run *v1beta1.RecoveryRun, m *rendering.Result) error {
-	if err := c.Renderer.Points.CheckKey(ctx); err != nil {
+func (s *Subject) ensurePoint(ctx context.Context, scope recovery.Scope, m *rendering.Result) error {
+	if err := s.Renderer.Points.CheckKey(ctx); err != nil {
 		return err
 	}
-	last, err := c.replay(ctx, run, "")
+	last, err := s.replay(ctx, scope, "")
 	switch {
 	case err != nil && recovery.AsFault(err) == nil:
 		return err
-	case err == nil && (run.Spec.Operation != v1beta1.OperationTeardown || last.Rendered.RebuildDigest == m.Rendered.RebuildDigest):
+	case err == nil && (scope.Operation != v1beta1.OperationTeardown || last.Rendered.RebuildDigest == m.Rendered.RebuildDigest):
 		return nil
 	}
 	if m == nil {
-		if m, err = c.Renderer.Render(ctx, run, ""); err != nil {
+		if m, err = s.Renderer.Render(ctx, scope, ""); err != nil {
 			return err
 		}
 	}
-	p, err := c.Renderer.Point(ctx, run, m, run.Status.StartedAt.Time)
+	p, err := s.Renderer.Point(ctx, scope, m, s.run.Status.StartedAt.Time)
 	if err != nil {
 		return err
 	}
-	name, err := c.Renderer.AddPoint(ctx, p)
+	name, err := s.Renderer.AddPoint(ctx, p)
 	if err != nil {
 		return err
 	}
-	_, err = c.replay(ctx, run, name)
+	_, err = s.replay(ctx, scope, name)
 	return err
 }
 
 // replay renders the point of a name, or the last verified one if the name is empty.
-func (c *Checker) replay(ctx context.Context, run *v1beta1.RecoveryRun, name string) (*rendering.Result, error) {
-	q, err := c.Renderer.Query(ctx, run)
+func (c *Checker) replay(ctx context.Context, scope recovery.Scope, name string) (*rendering.Result, error) {
+	q, err := c.Renderer.Query(ctx, scope.Side)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,8 @@ func (c *Checker) replay(ctx context.Context, run *v1beta1.RecoveryRun, name str
 	if err != nil {
 		return nil, err
 	}
-	return c.Renderer.With(p).Render(ctx, rendering.PinPoint(run, p), "")
+	scope.Spec, scope.Point = recovery.UsePoint(scope.Spec, p.Spec), p.Name
+	return c.Renderer.With(p).Render(ctx, scope, "")
 }
 
 // pointReadable reads the last point back. A deletion would store a new one if it cannot be used, so only a
@@ -110,7 +111,7 @@ func pointReadable(ctx context.Context, s *Subject) []Finding {
 	if points == nil {
 		return nil
 	}
-	q, err := s.Renderer.Query(ctx, s.run)
+	q, err := s.Renderer.Query(ctx, s.scope().Side)
 	if err != nil {
 		return failure(err)
 	}
@@ -141,12 +142,12 @@ func pointReadable(ctx context.Context, s *Subject) []Finding {
 // storeHasItsFiles refuses a run after which the cluster would lack a kept Secret. A store that does not answer is
 // left to the steps that need it, and nothing of this delays the failover from a dead cluster.
 func storeHasItsFiles(ctx context.Context, s *Subject) []Finding {
-	if s.Renderer.Points == nil || recovery.FailsOver(s.run) && recovery.IntentOf(s.run).Dead() {
+	if s.Renderer.Points == nil || s.scope().FailsOver() && s.scope().Intent.Dead() {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeLook)
 	defer cancel()
-	if _, err := s.Renderer.KeptSecrets(ctx, s.run); recovery.AsFault(err) != nil {
+	if _, err := s.Renderer.KeptSecrets(ctx, s.scope()); recovery.AsFault(err) != nil {
 		return failure(err)
 	}
 	return nil
@@ -167,11 +168,11 @@ func storeComplete(ctx context.Context, s *Subject) []Finding {
 // recordKnowsTheStore notices a new record for a name that the store knows: the old one was deleted, alone or with its
 // namespace or management cluster. No working cluster is deleted then, and only a user may start one without its state.
 func recordKnowsTheStore(ctx context.Context, s *Subject) []Finding {
-	run := s.run
+	scope := s.scope()
 	if s.Renderer.Points == nil {
 		return nil
 	}
-	q, err := s.Renderer.Query(ctx, run)
+	q, err := s.Renderer.Query(ctx, scope.Side)
 	if err != nil {
 		return failure(err)
 	}
@@ -180,12 +181,13 @@ func recordKnowsTheStore(ctx context.Context, s *Subject) []Finding {
 	if earlier, _ := s.Renderer.Points.OnlyOfNamesake(ctx, q.ID); !earlier { // other checks report a store that fails
 		return nil
 	}
-	plan, intent := run.Status.Pinned.Plan, recovery.IntentOf(run)
+	plan, intent := scope.Spec, scope.Intent
 	message := fmt.Sprintf("ClusterRecord %s is newer than the recovery points and kept Secrets of that name, so they are not used; "+
 		"if they are yours, run refloat cluster restore %s -n %s", plan.Cluster.Name, q.Plan.Name, q.Plan.Namespace)
 	deletes := s.previousExists() && intent.Graceful()
 	hasState := plan.Data != nil || len(plan.KeptSecrets) > 0 || plan.Cluster.CA == v1beta1.CAKeep
-	if (deletes || hasState && intent.Automated()) && !run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
+	overridden := s.run != nil && s.run.Spec.Ignores(v1beta1.OverrideUnrecoverable)
+	if (deletes || hasState && intent.Automated()) && !overridden {
 		return refusal(v1beta1.ReasonPointUnusable, "%s, and otherwise refloat drill %s", message, q.Plan.Name)
 	}
 	s.Warnings = append(s.Warnings, message)

@@ -55,7 +55,7 @@ func applyOrderFinishes(_ context.Context, s *Subject) []Finding {
 
 // smokeTestsDefined refuses an entry of spec.verify.checks whose CronJob is not in the manifests.
 func smokeTestsDefined(_ context.Context, s *Subject) []Finding {
-	return failure(smoketest.Defined(s.run.Status.Pinned.Plan.Verify.Checks, s.Manifests.Rendered.State))
+	return failure(smoketest.Defined(s.scope().Spec.Verify.Checks, s.Manifests.Rendered.State))
 }
 
 // notJustRebuilt refuses a run if another one did the same a moment ago.

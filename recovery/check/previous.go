@@ -23,7 +23,7 @@ import (
 func (c *Checker) PreviousCluster(
 	ctx context.Context, run *v1beta1.RecoveryRun, plan v1beta1.RecoveryPlanSpec,
 ) (*v1beta1.Incarnation, error) {
-	clusters, obs, err := c.Observe(ctx, run, plan.Cluster.Name)
+	clusters, obs, err := c.Observe(ctx, recovery.ScopeOf(run), plan.Cluster.Name)
 	if err != nil {
 		return nil, err
 	}
@@ -33,7 +33,7 @@ func (c *Checker) PreviousCluster(
 			return nil, err
 		}
 	}
-	if err := c.ownCluster(ctx, run, obs); err != nil {
+	if err := c.ownCluster(ctx, recovery.ScopeOf(run), obs); err != nil {
 		return nil, err
 	}
 	if !obs.Exists {
@@ -68,7 +68,7 @@ func asExpected(ctx context.Context, s *Subject) []Finding {
 	run := s.run
 	bounded, cancel := context.WithTimeout(ctx, lookAtOld(run))
 	defer cancel()
-	_, obs, _ := s.Observe(bounded, run, recovery.OutgoingSide(run).Cluster)
+	_, obs, _ := s.Observe(bounded, s.scope(), recovery.OutgoingSide(run).Cluster)
 	fault := consent.JudgeExpectation(run, obs.UID)
 	if fault == nil {
 		return nil

@@ -30,16 +30,16 @@ const promotionTimeout = 10 * time.Second
 
 // provePromotion finds out whether the other plan has verified a promoted commit. If not, a run continues with a warning.
 func provePromotion(ctx context.Context, s *Subject) []Finding {
-	pinned := s.run.Status.Pinned
-	if src := pinned.Plan.Source; src.PromotedFrom == nil || src.AwaitsPromotion() {
+	scope := s.scope()
+	if src := scope.Spec.Source; src.PromotedFrom == nil || src.AwaitsPromotion() {
 		return nil
 	}
-	q, err := s.Renderer.Query(ctx, s.run)
+	q, err := s.Renderer.Query(ctx, scope.Side)
 	if err != nil {
 		return failure(err)
 	}
 	var originID point.ID
-	origin, err := s.PlanNamed(ctx, s.run.Namespace, pinned.Plan.Source.PromotedFrom.Plan)
+	origin, err := s.PlanNamed(ctx, scope.Namespace, scope.Spec.Source.PromotedFrom.Plan)
 	if origin != nil {
 		originID, err = s.Renderer.StoreID(ctx, client.ObjectKeyFromObject(origin), origin.Spec)
 	}
@@ -48,11 +48,14 @@ func provePromotion(ctx context.Context, s *Subject) []Finding {
 	}
 	bounded, cancel := context.WithTimeout(ctx, promotionTimeout)
 	defer cancel()
-	pinned.Unpromoted = ""
-	if err := promotion.Prove(bounded, s.Renderer.Points, originID, q.ID, pinned.Plan.Source); err != nil {
-		pinned.Unpromoted = text.Shorten(err.Error(), recovery.MaxWaiting)
+	scope.Unpromoted = ""
+	if err := promotion.Prove(bounded, s.Renderer.Points, originID, q.ID, scope.Spec.Source); err != nil {
+		scope.Unpromoted = text.Shorten(err.Error(), recovery.MaxWaiting)
 	}
-	if unpromoted := recovery.UnpromotedWarning(s.run); unpromoted != "" && ctx.Err() == nil {
+	if s.run != nil {
+		s.run.Status.Pinned.Unpromoted = scope.Unpromoted
+	}
+	if unpromoted := recovery.UnpromotedWarning(scope); unpromoted != "" && ctx.Err() == nil {
 		return warning(unpromoted, "")
 	}
 	return failure(ctx.Err())

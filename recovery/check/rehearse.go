@@ -11,7 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 
@@ -65,14 +64,14 @@ func refused(r rehearsal.Refusal, release string) string {
 // dryRunCluster returns access to the cluster that a run would replace, for dry runs; nil if there is none
 // or it cannot be asked.
 func dryRunCluster(ctx context.Context, s *Subject) (*rest.Config, error) {
-	run := s.run
-	if !recovery.IntentOf(run).Graceful() {
+	scope := s.scope()
+	if !scope.Intent.Graceful() {
 		return nil, nil //nolint:nilnil // the run takes the cluster for dead
 	}
 	ctx, cancel := context.WithTimeout(ctx, stageLimit)
 	defer cancel()
-	plan := &v1beta1.RecoveryPlan{Spec: recovery.OutgoingPlan(run)}
-	plan.Namespace, plan.Name = run.Namespace, recovery.OutgoingSide(run).Plan
+	plan := &v1beta1.RecoveryPlan{Spec: scope.Old.Spec}
+	plan.Namespace, plan.Name = scope.Namespace, scope.Old.Plan
 	config, inc, err := s.Live(ctx, plan)
 	if err != nil || config == nil || s.AssumeRole == nil {
 		return config, err

@@ -33,9 +33,9 @@ func commitRenders(ctx context.Context, s *Subject) []Finding {
 	defer cancel()
 	var queued atomic.Bool
 	var err error
-	s.Manifests, err = s.Renderer.With(s.point).Render(render.OnQueue(bounded, func(int) { queued.Store(true) }), run, "")
+	s.Manifests, err = s.Renderer.With(s.point).Render(render.OnQueue(bounded, func(int) { queued.Store(true) }), s.scope(), "")
 	if late := err != nil && ctx.Err() == nil && bounded.Err() != nil; late && queued.Load() {
-		s.Manifests, err = s.Renderer.With(s.point).Render(ctx, run, "") // our own queue is no reason to skip a commit
+		s.Manifests, err = s.Renderer.With(s.point).Render(ctx, s.scope(), "") // our own queue is no reason to skip a commit
 	} else if late {
 		err = fmt.Errorf("fetching and rendering took half of the time for the preflight: %w", bounded.Err())
 	}
@@ -59,8 +59,8 @@ func askRemotes(ctx context.Context, s *Subject) []Finding {
 	if s.credentials == nil {
 		return nil
 	}
-	plan := s.run.Status.Pinned.Plan
-	request := engine.RequestFor(plan, s.run.Namespace, plan.Cluster.Name, "", *s.credentials)
+	plan := s.scope().Spec
+	request := engine.RequestFor(plan, s.scope().Namespace, plan.Cluster.Name, "", *s.credentials)
 	request.Since = s.Renderer.Since
 	var err error
 	s.remotes, err = s.Engine.Probe(ctx, request, probeLimit)
@@ -74,16 +74,14 @@ func rendersTwice(ctx context.Context, s *Subject) []Finding {
 	}
 	confirming := *s.Renderer
 	confirming.Confirm = true
-	m, err := confirming.RenderFrozen(ctx, s.run, "", nil)
+	m, err := confirming.RenderFrozen(ctx, s.scope(), "", nil)
 	if err != nil {
 		s.renderErr = err
 		return renderFailure(err, s.remotes)
 	}
 	s.Manifests = m
 	first := m.Rendered
-	pinned := s.run.DeepCopy()
-	m.PinSources(pinned.Status.Pinned)
-	second, err := confirming.RenderFrozen(ctx, pinned, first.Commit, first.Frozen)
+	second, err := confirming.RenderFrozen(ctx, m.Pin(s.scope()), first.Commit, first.Frozen)
 	if err != nil {
 		return renderFailure(fmt.Errorf("render the same commit again: %w", err), s.remotes)
 	}

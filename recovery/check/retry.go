@@ -45,7 +45,7 @@ func checkRetry(ctx context.Context, s *Subject) []Finding {
 	}
 	if s.Manifests.Rendered.Commit == failed.Status.Pinned.Commit && failed.Status.Pinned.FrozenSecret != "" {
 		// The cluster already has the generated chart output, so that its passwords stay the same.
-		if s.Manifests, err = s.Renderer.RenderAs(ctx, run, failed); err != nil {
+		if s.Manifests, err = s.Renderer.RenderAs(ctx, s.scope(), failed); err != nil {
 			return failure(err)
 		}
 	}
@@ -72,11 +72,11 @@ func (c *Checker) notYetUp(ctx context.Context, run *v1beta1.RecoveryRun, target
 
 // stillThere refuses a cluster that is no longer the one that the failed run created.
 func (c *Checker) stillThere(ctx context.Context, run *v1beta1.RecoveryRun, target *v1beta1.Incarnation) error {
-	_, obs, err := c.Observe(ctx, run, target.Name)
+	_, obs, err := c.Observe(ctx, recovery.ScopeOf(run), target.Name)
 	if err != nil {
 		return err
 	}
-	inc := access.Incarnation(run, target)
+	inc := access.Incarnation(run.Namespace, target)
 	switch {
 	case !obs.Exists || !obs.DeletingSince.IsZero():
 		return recovery.Faultf(v1beta1.ReasonRequestRefused,

@@ -28,11 +28,11 @@ const maxIdentities = 5000
 // oldClusterUnnamed finds manifests with a value that is deleted with the present cluster. It runs after
 // objectsAccepted, which has connected to that.
 func oldClusterUnnamed(ctx context.Context, s *Subject) []Finding {
-	if recovery.FailsOver(s.run) {
+	if s.scope().FailsOver() {
 		return nil
 	}
 	m := s.Manifests.Cluster
-	clusters, err := s.ClustersOf(ctx, s.run, m.Name)
+	clusters, err := s.ClustersOf(ctx, s.scope(), m.Name)
 	if err != nil {
 		return failure(err)
 	}

@@ -49,7 +49,7 @@ type Subject struct {
 	*Checker
 	Result
 
-	// run is the run that is checked. For refloat check, it is the rebuild that would start now.
+	// run is the run that is checked. It is nil for refloat check, whose checks read scope instead.
 	run *v1beta1.RecoveryRun
 	// plan is the plan whose cluster is created, with its status, and now is when it was read. A run has them only for
 	// the checks of its commit.
@@ -156,10 +156,18 @@ func (c *Checker) subject(run *v1beta1.RecoveryRun) *Subject {
 	return &Subject{Checker: c, run: run, Result: Result{Located: run}}
 }
 
+// scope returns the plans that are checked, with what the run has pinned so far.
+func (s *Subject) scope() recovery.Scope {
+	if s.run == nil {
+		return recovery.PlanScope(s.plan)
+	}
+	return recovery.ScopeOf(s.run)
+}
+
 // previousExists reports whether the run found a Cluster, and not only the remains of one.
 func (s *Subject) previousExists() bool { return s.Previous != nil && s.Previous.UID != "" }
 
 // record reads the ClusterRecord of the cluster that the run creates.
 func (s *Subject) record(ctx context.Context) (v1beta1.ClusterRecordSpec, error) {
-	return s.ClusterRecord(ctx, s.run.Namespace, recovery.IncomingSide(s.run).Cluster)
+	return s.ClusterRecord(ctx, s.scope().Namespace, s.scope().Cluster)
 }

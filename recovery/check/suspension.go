@@ -15,13 +15,13 @@ import (
 const headLimit = 3 * time.Second
 
 // head returns the commit that the plan of a run refers to; empty if no remote tells.
-func (c *Checker) head(ctx context.Context, run *v1beta1.RecoveryRun) string {
-	plan := run.Status.Pinned.Plan
-	credentials, err := c.Source(ctx, run, plan.Source)
+func (c *Checker) head(ctx context.Context, scope recovery.Scope) string {
+	plan := scope.Spec
+	credentials, err := c.Source(ctx, scope, plan.Source)
 	if err != nil {
 		return ""
 	}
-	answers, _ := c.Engine.Probe(ctx, engine.RequestFor(plan, run.Namespace, plan.Cluster.Name, "", credentials), headLimit)
+	answers, _ := c.Engine.Probe(ctx, engine.RequestFor(plan, scope.Namespace, plan.Cluster.Name, "", credentials), headLimit)
 	for _, answer := range answers {
 		if answer.Err == nil {
 			return cmp.Or(answer.Tip, plan.Source.Ref.Commit)
@@ -53,16 +53,15 @@ func likeStandby(ctx context.Context, s *Subject) (*v1beta1.GitOpsSuspension, *r
 	if (has == nil) == (planned == nil) {
 		return has, s.Manifests, nil
 	}
-	drops := has == nil && s.Manifests.Suspends(run)
+	drops := has == nil && s.Manifests.Suspends(s.scope())
 	if drops {
 		if err := notLeftByFailover(ctx, s); err != nil {
 			return nil, nil, err
 		}
 	}
-	as := run.DeepCopy()
-	as.Status.Pinned.Suspension = has
-	s.Manifests.PinSources(as.Status.Pinned)
-	m, err := s.Renderer.With(s.point).RenderFrozen(ctx, as, s.Manifests.Rendered.Commit, s.Manifests.Rendered.Frozen)
+	scope := s.Manifests.Pin(s.scope())
+	scope.Suspension = has
+	m, err := s.Renderer.With(s.point).RenderFrozen(ctx, scope, s.Manifests.Rendered.Commit, s.Manifests.Rendered.Frozen)
 	if err == nil && drops {
 		const follows = "GitOps is not suspended in the standby, which was running before. Revert the commit that the run passed over"
 		m.Rendered.Warn(follows)

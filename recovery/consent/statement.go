@@ -61,7 +61,7 @@ func (s Statement) ForRun(run *v1beta1.RecoveryRun) Statement {
 	previous := run.Status.Previous
 	s.Cluster = recovery.OutgoingTarget(run).Name
 	s.Fate = recovery.IntentOf(run).Fate
-	s.LastBackup = recovery.BacksUp(run) && previous != nil && previous.KubeSystemUID != ""
+	s.LastBackup = recovery.BacksUp(recovery.ScopeOf(run)) && previous != nil && previous.KubeSystemUID != ""
 	if old := run.Status.Compromised; old != nil {
 		s.Compromised = old.Name == s.Cluster
 	}

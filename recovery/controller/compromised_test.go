@@ -19,7 +19,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -156,7 +155,7 @@ func TestKeysFollowTheClusterBackToItsName(t *testing.T) {
 
 	renamed := w.planNow()
 	renamed.Spec.Cluster.Name, renamed.Spec.Cluster.NameInGit = "dev", ""
-	if saved, _, err := w.r.Points.CAKeysOf(t.Context(), access.AsRun(renamed), nil); err != nil || len(saved) != 2 {
+	if saved, _, err := w.r.Points.CAKeysOf(t.Context(), recovery.PlanScope(renamed), nil); err != nil || len(saved) != 2 {
 		t.Errorf("under its old name, the cluster gets %d parts of its keys: %v", len(saved), err)
 	}
 	w.clock.Step(time.Hour)

@@ -129,7 +129,7 @@ func TestLedgerOfADeadCluster(t *testing.T) {
 			w := newWorld(t)
 			w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1beta1.LossWarn })
 			w.requestRun("maker", v1beta1.OperationRebuild)
-			inc := access.Incarnation(w.run("maker"), w.succeeds("maker").Status.Target)
+			inc := access.Incarnation(w.run("maker").Namespace, w.succeeds("maker").Status.Target)
 			w.clock.Step(time.Hour)
 			w.drains.survey.Ledger = []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}}
 			w.evaluate()

@@ -39,7 +39,7 @@ func TestDrillIsFrozenHarmless(t *testing.T) {
 		}
 		request := engine.RequestFor(plan, "fleet", name, "", engine.Access{})
 		var err error
-		if request.Drill, err = (&rendering.Renderer{}).DrillOptions(run); err != nil {
+		if request.Drill, err = (&rendering.Renderer{}).DrillOptions(recovery.ScopeOf(run)); err != nil {
 			return nil, err
 		}
 		return e.Render(t.Context(), request)

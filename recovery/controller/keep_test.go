@@ -195,7 +195,7 @@ func TestIdentityProvidedByUser(t *testing.T) {
 		t.Fatalf("%+v", run.Status.Failure)
 	}
 	w.assertKept(run, "proxy", "sa")
-	if saved, _, err := w.r.Points.CAKeysOf(t.Context(), run, nil); err != nil || len(saved) != 2 {
+	if saved, _, err := w.r.Points.CAKeysOf(t.Context(), recovery.ScopeOf(run), nil); err != nil || len(saved) != 2 {
 		t.Errorf("the store has %d parts: %v", len(saved), err)
 	}
 	if s := w.secret("dev-ca"); s.UID != theirs.UID || len(s.OwnerReferences) > 0 {

@@ -15,7 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -102,7 +101,7 @@ func (r releaser) replacesAvoided(
 		return nil
 	}
 	renderer := &rendering.Renderer{Keeper: point.Keeper{Access: r.Access}, Engine: r.engine}
-	avoided, err := renderer.RenderFrozen(ctx, access.AsRun(plan), s.Avoid, nil)
+	avoided, err := renderer.RenderFrozen(ctx, recovery.PlanScope(plan), s.Avoid, nil)
 	switch {
 	case recovery.AsFault(err) != nil: // it is gone or does not render, unlike the newest one
 		return nil

@@ -109,7 +109,7 @@ func TestFallbackSuspendsGitOpsUntilAFix(t *testing.T) {
 		t.Errorf("the notes are %q", notes)
 	}
 	w.replace()
-	if m, err := w.r.Renderer.Render(t.Context(), run, w.good); err != nil || !m.Rendered.Suspended || m.Differs(run) {
+	if m, err := w.r.Renderer.Render(t.Context(), recovery.ScopeOf(run), w.good); err != nil || !m.Rendered.Suspended || m.Differs(run) {
 		t.Errorf("after a restart, the run renders %+v, %v", m, err)
 	}
 	if _, err := NewRegistrar(t.Context(), w.store.Store, &rest.Config{}, w.planNow()); err == nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"time"
 
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -60,37 +61,33 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 	if o.Note == nil {
 		o.Note = func(string) {}
 	}
-	plan, run, err := lastApplied(ctx, a, o)
+	plan, err := access.RequirePlan(ctx, a.Reader, o.Namespace, o.Plan)
 	if err != nil {
 		return nil, err
 	}
-	target, err := a.Target(ctx, run, capi.RoleVerifier)
+	state, err := lastApplied(ctx, a, plan, o)
 	if err != nil {
 		return nil, err
 	}
-	pinned, renderer := run.Status.Pinned, &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: o.Engine}
-	imported := pinned.Commit == ""
+	target, err := a.Reach(ctx, state.scope, state.cluster, capi.RoleApplier, capi.RoleVerifier)
+	if err != nil {
+		return nil, err
+	}
+	renderer := &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: o.Engine}
+	imported := state.commit == ""
 	if imported {
 		renderer.Points = o.Points
 	}
-	known, err := a.ClusterRecord(ctx, run.Namespace, run.Status.Target.Name)
+	m, err := renderApplied(ctx, renderer, state, o.Points)
 	if err != nil {
 		return nil, err
 	}
-	suspended := recovery.Suspended(plan, known.IncarnationOf(run.Status.Target.UID))
-	if pinned.Suspension != nil && run.Status.RecoveredAt != nil && suspended == nil {
-		pinned.Suspension, pinned.CompromisedSince, pinned.RenderDigest = nil, nil, "" // the cluster was released
-	}
-	m, err := renderApplied(ctx, renderer, run, o.Points)
-	if err != nil {
-		return nil, err
-	}
-	if m.Rendered.Digest != cmp.Or(pinned.RenderDigest, m.Rendered.Digest) {
+	if m.Rendered.Digest != cmp.Or(state.digest, m.Rendered.Digest) {
 		return nil, recovery.Faultf(v1beta1.ReasonRenderChanged,
 			"commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first",
-			pinned.Commit, run.Name)
+			state.commit, state.scope.Run)
 	}
-	settings, err := m.VerifySettings(ctx, a, run, run.Status.Target.Name, false)
+	settings, err := m.VerifySettings(ctx, a, state.scope, state.cluster.Name, false)
 	settings.Promoted = false // after its run, a promotion that is not committed is a difference
 	if err != nil {
 		return nil, err
@@ -106,7 +103,7 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 			"The next rebuild records one.")
 	}
 	if imported {
-		o.Note(firstPoint(ctx, renderer, run, m, o.stores(v)))
+		o.Note(firstPoint(ctx, renderer, state.scope, m, o.stores(v)))
 	}
 	return v, nil
 }
@@ -114,16 +111,16 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 // renderApplied prefers the recovery point that the run used, because Git may still be down. The point may have
 // expired since, so Git is the second choice.
 func renderApplied(
-	ctx context.Context, renderer *rendering.Renderer, run *v1beta1.RecoveryRun, points *point.Library,
+	ctx context.Context, renderer *rendering.Renderer, state *appliedState, points *point.Library,
 ) (*rendering.Result, error) {
-	if run.Status.Pinned.Point != "" && points != nil {
+	if state.scope.Point != "" && points != nil {
 		stored := *renderer
 		stored.Points = points
-		if m, err := stored.Render(ctx, run, run.Status.Pinned.Commit); err == nil {
+		if m, err := stored.Render(ctx, state.scope, state.commit); err == nil {
 			return m, nil
 		}
 	}
-	return renderer.Render(ctx, run, run.Status.Pinned.Commit)
+	return renderer.Render(ctx, state.scope, state.commit)
 }
 
 // DiffPlan compares the live cluster of a plan with the commit that a rebuild would use now. It changes
@@ -207,7 +204,7 @@ func RenderPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1b
 }
 
 func renderNewest(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*rendering.Result, error) {
-	return (&rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}).Render(ctx, access.AsRun(plan), "")
+	return (&rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}).Render(ctx, recovery.PlanScope(plan), "")
 }
 
 func runningCluster(ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
@@ -218,16 +215,18 @@ func runningCluster(ctx context.Context, a *access.Access, plan *v1beta1.Recover
 	return clusters, obs, err
 }
 
-// lastApplied returns the plan, and the run that created its present cluster. For an imported cluster, that
-// run has no name and no commit.
-func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1beta1.RecoveryPlan, *v1beta1.RecoveryRun, error) {
-	plan, err := access.RequirePlan(ctx, a.Reader, o.Namespace, o.Plan)
-	if err != nil {
-		return nil, nil, err
-	}
+// appliedState says what a cluster is compared with. An imported cluster has no commit and no digest.
+type appliedState struct {
+	scope          recovery.Scope
+	cluster        v1beta1.Incarnation
+	commit, digest string
+}
+
+// lastApplied returns what was applied to the present cluster of a plan.
+func lastApplied(ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPlan, o VerifyOptions) (*appliedState, error) {
 	clusters, obs, err := runningCluster(ctx, a, plan)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	current, err := record.Current(ctx, a.Reader, o.Namespace, obs.Name)
 	var run *v1beta1.RecoveryRun
@@ -235,18 +234,24 @@ func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1bet
 		run, err = access.Optional(ctx, a.Reader, "run", client.ObjectKey{Namespace: o.Namespace, Name: name}, &v1beta1.RecoveryRun{})
 	}
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	if !record.AppliedTo(run, o.Plan, obs.UID) {
-		run, err = asImported(ctx, clusters, plan, obs)
-		return plan, run, err
+		return importedState(ctx, clusters, plan, obs)
 	}
 	note, fault := record.NotRecovered(run)
 	if fault != nil {
-		return nil, nil, fault
+		return nil, fault
 	}
 	if note != "" {
 		o.Note(note)
 	}
-	return plan, run, nil
+	pinned := run.Status.Pinned
+	state := &appliedState{scope: recovery.ScopeOf(run), cluster: *run.Status.Target, commit: pinned.Commit, digest: pinned.RenderDigest}
+	known, err := a.ClusterRecord(ctx, o.Namespace, obs.Name)
+	suspended := recovery.Suspended(plan, known.IncarnationOf(obs.UID))
+	if pinned.Suspension != nil && run.Status.RecoveredAt != nil && suspended == nil {
+		state.scope.Suspension, state.scope.CompromisedSince, state.digest = nil, time.Time{}, "" // the cluster was released
+	}
+	return state, err
 }

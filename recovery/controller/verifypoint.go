@@ -7,34 +7,30 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 )
 
-// asImported returns a run that stands for the creation of a cluster by someone else.
-func asImported(
-	ctx context.Context, clusters *capi.Clusters, plan *v1beta1.RecoveryPlan, obs capi.Observation,
-) (*v1beta1.RecoveryRun, error) {
+// importedState describes a cluster that no run has created.
+func importedState(ctx context.Context, clusters *capi.Clusters, plan *v1beta1.RecoveryPlan, obs capi.Observation) (*appliedState, error) {
 	config, err := clusters.Workloads().Connect(ctx, obs.Incarnation)
 	if err != nil {
 		return nil, err
 	}
 	health, err := clusters.Workloads().Identify(ctx, config)
-	run := access.AsRun(plan)
-	run.Status.Target = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: health.KubeSystemUID, Simulated: health.Simulated}
-	return run, err
+	cluster := v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: health.KubeSystemUID, Simulated: health.Simulated}
+	return &appliedState{scope: recovery.PlanScope(plan), cluster: cluster}, err
 }
 
 // firstPoint stores the commit that an imported cluster matches as a verified point. It returns what users should know.
-func firstPoint(ctx context.Context, renderer *rendering.Renderer, run *v1beta1.RecoveryRun, m *rendering.Result, matches bool) string {
+func firstPoint(ctx context.Context, renderer *rendering.Renderer, scope recovery.Scope, m *rendering.Result, matches bool) string {
 	note := fmt.Sprintf("No run created this cluster, so it was compared with the newest commit, %.12s. ", m.Rendered.Commit)
 	switch {
-	case !matches || recovery.AfterAttack(run):
+	case !matches || scope.AfterAttack():
 		return note + "No recovery point was stored."
 	case renderer.Points == nil:
 		return note + "To store it as a recovery point, add --store and --store-key, or run a drill."
 	}
-	p, err := renderer.Point(ctx, run, m, renderer.Clock.Now())
+	p, err := renderer.Point(ctx, scope, m, renderer.Clock.Now())
 	if err == nil {
 		p.Verified = true
 		p.Name, err = renderer.AddPoint(ctx, p)

@@ -253,7 +253,7 @@ func TestCollisionsNameThePlan(t *testing.T) {
 		"of plan a": {Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "a"}}},
 		"of plan b": takingOver(v1beta1.PhaseFence).Run,
 	} {
-		if fault := teardown.JudgeLeftovers(run, []string{"LoadBalancer 192.0.2.1"}); !strings.HasSuffix(fault.Message, want) {
+		if fault := teardown.JudgeLeftovers(run.Spec.PlanRef.Name, []string{"LoadBalancer 192.0.2.1"}); !strings.HasSuffix(fault.Message, want) {
 			t.Errorf("%s, want %s", fault.Message, want)
 		}
 	}

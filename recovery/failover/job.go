@@ -21,7 +21,7 @@ type Access interface {
 	// OwnsRun returns an error if this process no longer owns the run.
 	OwnsRun(context.Context, recovery.Observation) error
 	Plan(context.Context, *v1beta1.RecoveryRun) (*v1beta1.RecoveryPlan, error)
-	ClustersOf(ctx context.Context, run *v1beta1.RecoveryRun, cluster string) (*capi.Clusters, error)
+	ClustersOf(ctx context.Context, scope recovery.Scope, cluster string) (*capi.Clusters, error)
 }
 
 // Caller checks and calls the hooks of spec.failover. A hook is an HTTP endpoint, or a directory that is applied to
@@ -82,7 +82,7 @@ func (c *Caller) post(ctx context.Context, o recovery.Observation, call recovery
 			return "", err
 		}
 	}
-	return c.Hooks.Send(ctx, o.Run, hook.Request{
+	return c.Hooks.Send(ctx, o.Scope(), hook.Request{
 		Hook: *call.Hook, Field: fieldOf(call), Key: keyOf(o.Run, call), Body: c.messageOf(ctx, o.Run, call),
 		Guard: func(ctx context.Context) error { return c.OwnsRun(ctx, o) },
 	})
@@ -135,7 +135,7 @@ func (c *Caller) describe(ctx context.Context, run *v1beta1.RecoveryRun, of v1be
 		return side
 	}
 	// The message is valid without the address, and the other cluster may be unreachable.
-	clusters, err := c.ClustersOf(ctx, run, inc.Name)
+	clusters, err := c.ClustersOf(ctx, recovery.ScopeOf(run), inc.Name)
 	if err != nil {
 		return side
 	}
@@ -155,7 +155,7 @@ func (c *Caller) CheckSecrets(ctx context.Context, run *v1beta1.RecoveryRun) err
 		if call.Hook == nil {
 			continue
 		}
-		if _, err := c.Hooks.Credentials(ctx, run, *call.Hook, fieldOf(call)); err != nil {
+		if _, err := c.Hooks.Credentials(ctx, recovery.ScopeOf(run), *call.Hook, fieldOf(call)); err != nil {
 			return err
 		}
 	}
@@ -174,7 +174,7 @@ func (c *Caller) KeepCompromised(ctx context.Context, o recovery.Observation) er
 func (c *Caller) pauseCompromised(ctx context.Context, o recovery.Observation) (*capi.Clusters, capi.Incarnation, error) {
 	pinned := recovery.Isolated(o.Run)
 	old := capi.Incarnation{Namespace: o.Run.Namespace, Name: pinned.Name, UID: pinned.UID}
-	clusters, err := c.ClustersOf(ctx, o.Run, old.Name)
+	clusters, err := c.ClustersOf(ctx, o.Scope(), old.Name)
 	if err != nil {
 		return nil, old, err
 	}

@@ -65,11 +65,11 @@ func requireAll(o recovery.Observation, calls ...recovery.Call) *recovery.Decisi
 type Directory struct{ Call, Path, Cluster string }
 
 // Directories returns all directories that a failover may apply.
-func Directories(run *v1beta1.RecoveryRun) []Directory {
+func Directories(scope recovery.Scope) []Directory {
 	var out []Directory
-	for _, call := range recovery.SwitchCalls(run) {
+	for _, call := range scope.Switches {
 		if call.Apply != "" {
-			out = append(out, Directory{Call: call.Name, Path: call.Apply, Cluster: recovery.IncomingSide(run).Cluster})
+			out = append(out, Directory{Call: call.Name, Path: call.Apply, Cluster: scope.Cluster})
 		}
 	}
 	return out

@@ -18,7 +18,7 @@ type Poster func(ctx context.Context, m httpclient.Message) (answer string, err 
 // Sender sends messages with the credentials of their hooks.
 type Sender struct {
 	// Secret reads a Secret in the namespace of a run. field is where the plan names it.
-	Secret func(ctx context.Context, run *v1beta1.RecoveryRun, name, field string) (*corev1.Secret, error)
+	Secret func(ctx context.Context, scope recovery.Scope, name, field string) (*corev1.Secret, error)
 	Post   Poster
 	Clock  clock.PassiveClock
 }
@@ -36,8 +36,8 @@ type Request struct {
 }
 
 // Send sends a message, and returns the text of a successful answer.
-func (s Sender) Send(ctx context.Context, run *v1beta1.RecoveryRun, r Request) (string, error) {
-	credentials, err := s.Credentials(ctx, run, r.Hook, r.Field)
+func (s Sender) Send(ctx context.Context, scope recovery.Scope, r Request) (string, error) {
+	credentials, err := s.Credentials(ctx, scope, r.Hook, r.Field)
 	if err != nil {
 		return "", err
 	}
@@ -51,11 +51,11 @@ func (s Sender) Send(ctx context.Context, run *v1beta1.RecoveryRun, r Request) (
 }
 
 // Credentials reads the Secret of a hook. They are empty if it names none.
-func (s Sender) Credentials(ctx context.Context, run *v1beta1.RecoveryRun, h v1beta1.Hook, field string) (httpclient.Credentials, error) {
+func (s Sender) Credentials(ctx context.Context, scope recovery.Scope, h v1beta1.Hook, field string) (httpclient.Credentials, error) {
 	if h.SecretRef == nil {
 		return httpclient.Credentials{}, nil
 	}
-	secret, err := s.Secret(ctx, run, h.SecretRef.Name, field)
+	secret, err := s.Secret(ctx, scope, h.SecretRef.Name, field)
 	if err != nil {
 		return httpclient.Credentials{}, err
 	}

@@ -59,7 +59,7 @@ func (c Caller) Call(ctx context.Context, o recovery.Observation, call recovery.
 	if forNewCluster {
 		side, cluster = recovery.IncomingSide(run), run.Status.Target
 	}
-	answer, err := c.Attempt(ctx, run, Request{
+	answer, err := c.Attempt(ctx, recovery.ScopeOf(run), Request{
 		Step: call.Step, Hub: *call.Hub, Plan: run.Namespace + "/" + side.Plan,
 		Cluster: cluster.Name, UID: cluster.UID, Endpoint: o.Cluster.Endpoint,
 		Guard:    func(ctx context.Context) error { return c.OwnsRun(ctx, o) },
@@ -71,26 +71,26 @@ func (c Caller) Call(ctx context.Context, o recovery.Observation, call recovery.
 	return answer, err
 }
 
-// Attempt is like Do, for a hub of any kind and a request without Kubeconfig. Outside of a run, run has only its namespace.
-func (c Caller) Attempt(ctx context.Context, run *v1beta1.RecoveryRun, r Request) (answer recovery.Answer, err error) {
+// Attempt is like Do, for a hub of any kind and a request without Kubeconfig. Outside of a run, scope has only its namespace.
+func (c Caller) Attempt(ctx context.Context, scope recovery.Scope, r Request) (answer recovery.Answer, err error) {
 	if r.Hub.Hook != nil {
-		return c.callHook(ctx, run, r)
+		return c.callHook(ctx, scope, r)
 	}
 	ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 	defer cancel()
-	if r.Kubeconfig, err = c.kubeconfig(ctx, run, r.Hub); err != nil {
+	if r.Kubeconfig, err = c.kubeconfig(ctx, scope, r.Hub); err != nil {
 		return answer, err
 	}
 	return Do(ctx, r)
 }
 
 // Check is like the function Check, for a hub of any kind and a request without Kubeconfig. It calls no hook.
-func (c Caller) Check(ctx context.Context, run *v1beta1.RecoveryRun, r Request) (checked Checked, err error) {
+func (c Caller) Check(ctx context.Context, scope recovery.Scope, r Request) (checked Checked, err error) {
 	if r.Hub.Hook != nil {
-		_, err := c.Hooks.Credentials(ctx, run, *r.Hub.Hook, field)
+		_, err := c.Hooks.Credentials(ctx, scope, *r.Hub.Hook, field)
 		return checked, err
 	}
-	if r.Kubeconfig, err = c.kubeconfig(ctx, run, r.Hub); err != nil {
+	if r.Kubeconfig, err = c.kubeconfig(ctx, scope, r.Hub); err != nil {
 		return checked, err
 	}
 	return Check(ctx, r)
@@ -98,26 +98,26 @@ func (c Caller) Check(ctx context.Context, run *v1beta1.RecoveryRun, r Request) 
 
 // kubeconfig reads the kubeconfig of a hub. With the rights of the controller, a plan could change the
 // registrations of other teams.
-func (c Caller) kubeconfig(ctx context.Context, run *v1beta1.RecoveryRun, hub v1beta1.Hub) ([]byte, error) {
+func (c Caller) kubeconfig(ctx context.Context, scope recovery.Scope, hub v1beta1.Hub) ([]byte, error) {
 	if hub.KubeConfig == nil {
 		return nil, refused("kubeConfig is required")
 	}
 	name := hub.KubeConfig.SecretRef.Name
-	secret, err := c.Hooks.Secret(ctx, run, name, field)
+	secret, err := c.Hooks.Secret(ctx, scope, name, field)
 	if err != nil {
 		return nil, err
 	}
 	const key = "value"
 	if len(secret.Data[key]) == 0 {
-		return nil, refused("Secret %s/%s (%s) has no kubeconfig in key %s", run.Namespace, name, field, key)
+		return nil, refused("Secret %s/%s (%s) has no kubeconfig in key %s", scope.Namespace, name, field, key)
 	}
 	return secret.Data[key], nil
 }
 
-func (c Caller) callHook(ctx context.Context, run *v1beta1.RecoveryRun, r Request) (answer recovery.Answer, err error) {
+func (c Caller) callHook(ctx context.Context, scope recovery.Scope, r Request) (answer recovery.Answer, err error) {
 	m := Message{
-		Kind: string(r.Step), Hook: r.Hub.Name, Namespace: run.Namespace, Plan: path.Base(r.Plan),
-		Run: run.Name, RunUID: run.UID, Operation: string(run.Spec.Operation),
+		Kind: string(r.Step), Hook: r.Hub.Name, Namespace: scope.Namespace, Plan: path.Base(r.Plan),
+		Run: scope.Run, RunUID: scope.RunUID, Operation: string(scope.Operation),
 		Cluster: r.Cluster, UID: r.UID, Endpoint: r.Endpoint,
 	}
 	if r.Step == v1beta1.CallAnnounce {
@@ -125,11 +125,11 @@ func (c Caller) callHook(ctx context.Context, run *v1beta1.RecoveryRun, r Reques
 			return answer, err
 		}
 	}
-	sender := string(run.UID)
+	sender := string(scope.RunUID)
 	if r.Again != "" {
 		sender = fmt.Sprintf("%s/%s", r.UID, r.Again)
 	}
 	key := fmt.Sprintf("%s/hub-%s-%s", sender, r.Hub.Name, r.Step)
-	status, err := c.Hooks.Send(ctx, run, hook.Request{Hook: *r.Hub.Hook, Field: field, Key: key, Body: m, Guard: r.Guard})
+	status, err := c.Hooks.Send(ctx, scope, hook.Request{Hook: *r.Hub.Hook, Field: field, Key: key, Body: m, Guard: r.Guard})
 	return recovery.Answer{Message: "the hook answered " + status}, err
 }

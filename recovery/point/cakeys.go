@@ -25,12 +25,12 @@ var errNoStoreForCA = recovery.Faultf(v1beta1.ReasonSecretsNotKept,
 	"spec.cluster.ca: Keep needs a store for recovery points, and the controller has none")
 
 // SaveCAKeys copies the CA keys of one of the clusters of a run to the store, and notes that in its record.
-func (k Keeper) SaveCAKeys(ctx context.Context, run *v1beta1.RecoveryRun, of *v1beta1.Incarnation) error {
-	keys, live, err := k.CAKeysOf(ctx, run, of)
+func (k Keeper) SaveCAKeys(ctx context.Context, scope recovery.Scope, of *v1beta1.Incarnation) error {
+	keys, live, err := k.CAKeysOf(ctx, scope, of)
 	if err != nil || !live {
 		return err
 	}
-	id, err := k.PinID(ctx, PlanOf(run), run.Status.Pinned.Plan, nil)
+	id, err := k.PinID(ctx, scope.Key(), scope.Spec, nil)
 	if err != nil {
 		return err
 	}
@@ -38,14 +38,14 @@ func (k Keeper) SaveCAKeys(ctx context.Context, run *v1beta1.RecoveryRun, of *v1
 	if err != nil {
 		return fmt.Errorf("save the CA keys of Cluster %s: %w", of.Name, err)
 	}
-	err = k.ChangeClusterRecord(ctx, run.Namespace, of.Name, func(record *v1beta1.ClusterRecordSpec) error {
+	err = k.ChangeClusterRecord(ctx, scope.Namespace, of.Name, func(record *v1beta1.ClusterRecordSpec) error {
 		record.CAKeysSavedAt = savedAt
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-	return k.noteForOriginalName(ctx, run.Namespace, run.Status.Pinned.Plan.Cluster, id, savedAt)
+	return k.noteForOriginalName(ctx, scope.Namespace, scope.Spec.Cluster, id, savedAt)
 }
 
 // noteForOriginalName sets the time of the copy in the record that a renamed cluster had first, because its plan can go
@@ -66,31 +66,31 @@ func (k Keeper) noteForOriginalName(
 
 // CAKeysOf returns the keys that the successor of a cluster gets. live is false if they are the saved ones, because the
 // cluster does not exist or is being deleted. Its Secrets can be gone before the Cluster.
-func (k Keeper) CAKeysOf(ctx context.Context, run *v1beta1.RecoveryRun, of *v1beta1.Incarnation) (keys capi.CAKeys, live bool, err error) {
+func (k Keeper) CAKeysOf(ctx context.Context, scope recovery.Scope, of *v1beta1.Incarnation) (keys capi.CAKeys, live bool, err error) {
 	if k.Points == nil {
 		return nil, false, errNoStoreForCA
 	}
 	if of == nil || of.UID == "" {
-		keys, err = k.savedCAKeys(ctx, run, false)
+		keys, err = k.savedCAKeys(ctx, scope, false)
 		return keys, false, err
 	}
-	clusters, cluster, err := k.Observe(ctx, run, of.Name)
+	clusters, cluster, err := k.Observe(ctx, scope, of.Name)
 	if err != nil {
 		return nil, false, err
 	}
 	if cluster.UID != of.UID || !cluster.DeletingSince.IsZero() {
-		if keys, err = k.savedCAKeys(ctx, run, false); err != nil || keys != nil {
+		if keys, err = k.savedCAKeys(ctx, scope, false); err != nil || keys != nil {
 			return keys, false, err
 		}
 	}
-	keys, err = clusters.Catalog().CAKeys(ctx, access.Incarnation(run, of))
+	keys, err = clusters.Catalog().CAKeys(ctx, access.Incarnation(scope.Namespace, of))
 	return keys, true, err
 }
 
 // savedCAKeys returns the copy that the record lists; nil if it lists none, unless one is required. If the store lacks
 // that copy, the error is a Fault, because new or older keys would break clients without notice.
-func (k Keeper) savedCAKeys(ctx context.Context, run *v1beta1.RecoveryRun, required bool) (capi.CAKeys, error) {
-	record, err := k.RecordOf(ctx, PlanOf(run), run.Status.Pinned.Plan)
+func (k Keeper) savedCAKeys(ctx context.Context, scope recovery.Scope, required bool) (capi.CAKeys, error) {
+	record, err := k.RecordOf(ctx, scope.Key(), scope.Spec)
 	if err != nil || record.CAKeysSavedAt == nil && !required {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func (k Keeper) savedCAKeys(ctx context.Context, run *v1beta1.RecoveryRun, requi
 	}
 	return nil, recovery.Faultf(v1beta1.ReasonSecretsNotKept,
 		"the store has lost its copy of the CA keys of cluster %s (%v); bring the files of the store back, or set spec.cluster.ca to Rotate",
-		run.Status.Pinned.Plan.Cluster.Name, err)
+		scope.Cluster, err)
 }
 
 // CAKeysForNewCluster returns the keys of the cluster that a run is about to create; nil if it gets new ones. The saved
@@ -117,8 +117,8 @@ func (k Keeper) CAKeysForNewCluster(ctx context.Context, run *v1beta1.RecoveryRu
 	switch previous := run.Status.Previous; {
 	case k.Points == nil || run.Spec.Operation == v1beta1.OperationDrill:
 		return nil, nil
-	case KeepsCAKeys(run):
-		return k.savedCAKeys(ctx, run, previous != nil && previous.UID != "")
+	case KeepsCAKeys(recovery.ScopeOf(run)):
+		return k.savedCAKeys(ctx, recovery.ScopeOf(run), previous != nil && previous.UID != "")
 	}
 	cluster, afterAttack := recovery.IncomingSide(run).Cluster, recovery.AfterAttack(run)
 	return nil, k.ChangeClusterRecord(ctx, run.Namespace, cluster, func(record *v1beta1.ClusterRecordSpec) error {
@@ -140,10 +140,10 @@ func (k Keeper) CAKeysForNewCluster(ctx context.Context, run *v1beta1.RecoveryRu
 
 // CompareCA warns if the kubeconfig of the new cluster has another CA certificate than the kept one.
 func (k Keeper) CompareCA(ctx context.Context, run *v1beta1.RecoveryRun, certificate []byte) {
-	if !KeepsCAKeys(run) {
+	if !KeepsCAKeys(recovery.ScopeOf(run)) {
 		return
 	}
-	kept, _, _ := k.CAKeysOf(ctx, run, nil) // the cluster has its keys, so a store that fails only costs the warning
+	kept, _, _ := k.CAKeysOf(ctx, recovery.ScopeOf(run), nil) // the cluster has its keys, so a store that fails only costs the warning
 	if message := otherAuthority(run.Status.Target.Name, kept, certificate); message != "" {
 		k.Warn(run, message)
 	}

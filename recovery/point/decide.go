@@ -7,25 +7,11 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
-
-// PlanOf names the plan whose recovery points a run uses and stores.
-func PlanOf(run *v1beta1.RecoveryRun) types.NamespacedName {
-	return types.NamespacedName{Namespace: run.Namespace, Name: recovery.IncomingSide(run).Plan}
-}
-
-// planFor returns the pinned plan of one of the two clusters of a run.
-func planFor(run *v1beta1.RecoveryRun, cluster string) v1beta1.RecoveryPlanSpec {
-	if cluster == recovery.OutgoingSide(run).Cluster {
-		return recovery.OutgoingPlan(run)
-	}
-	return run.Status.Pinned.Plan
-}
 
 // ReplacementName returns the name of the cluster that replaces a compromised one. It has the date, because the old
 // cluster is kept.
@@ -48,11 +34,11 @@ func earliest(existing *v1beta1.Compromise, reported v1beta1.Compromise) *v1beta
 
 // KeepsCAKeys reports whether the next cluster gets the CA keys of the cluster that the run
 // deletes. After a teardown, the next rebuild creates that cluster.
-func KeepsCAKeys(run *v1beta1.RecoveryRun) bool {
-	if run.Spec.Operation != v1beta1.OperationRebuild && run.Spec.Operation != v1beta1.OperationTeardown {
+func KeepsCAKeys(scope recovery.Scope) bool {
+	if scope.Operation != v1beta1.OperationRebuild && scope.Operation != v1beta1.OperationTeardown {
 		return false
 	}
-	return run.Status.Pinned.Plan.Cluster.CA == v1beta1.CAKeep && !recovery.AfterAttack(run)
+	return scope.Spec.Cluster.CA == v1beta1.CAKeep && !scope.AfterAttack()
 }
 
 // otherAuthority returns a message if the kubeconfig of a new cluster has another CA than the kept one; empty if

@@ -93,25 +93,10 @@ func (k Keeper) PinID(
 	return id, err
 }
 
-// Query returns the query for the last verified recovery point that a run can use.
-func (k Keeper) Query(ctx context.Context, run *v1beta1.RecoveryRun) (Query, error) {
-	id, err := k.StoreID(ctx, PlanOf(run), run.Status.Pinned.Plan)
-	return Query{ID: id, Plan: PlanOf(run), CompromisedSince: recovery.CompromisedSince(run)}, err
-}
-
-// OutgoingQuery is like Query, for the cluster whose data and Secrets a run saves or restores.
-func (k Keeper) OutgoingQuery(ctx context.Context, run *v1beta1.RecoveryRun) (Query, error) {
-	plan := types.NamespacedName{Namespace: run.Namespace, Name: recovery.OutgoingSide(run).Plan}
-	id, err := k.StoreID(ctx, plan, recovery.OutgoingPlan(run))
-	return Query{ID: id, Plan: plan, CompromisedSince: recovery.OutgoingCompromisedSince(run)}, err
-}
-
-// queryFor returns the query for one of the two clusters of a run.
-func (k Keeper) queryFor(ctx context.Context, run *v1beta1.RecoveryRun, cluster string) (Query, error) {
-	if cluster == recovery.OutgoingSide(run).Cluster {
-		return k.OutgoingQuery(ctx, run)
-	}
-	return k.Query(ctx, run)
+// Query returns the query for the last verified recovery point of a plan.
+func (k Keeper) Query(ctx context.Context, side recovery.Side) (Query, error) {
+	id, err := k.StoreID(ctx, side.Key(), side.Spec)
+	return Query{ID: id, Plan: side.Key(), CompromisedSince: side.CompromisedSince}, err
 }
 
 // ChoosePoint is Library.Choose. If no point can be used, the error is a Fault.
@@ -149,9 +134,9 @@ func (k Keeper) AddVerified(ctx context.Context, run *v1beta1.RecoveryRun, p Poi
 		}
 	}
 	if !drill && target != nil {
-		err = k.KeepSecrets(ctx, run, *target)
+		err = k.KeepSecrets(ctx, recovery.ScopeOf(run), *target)
 		if p.Spec.Cluster.CA == v1beta1.CAKeep {
-			err = errors.Join(err, k.SaveCAKeys(ctx, run, target))
+			err = errors.Join(err, k.SaveCAKeys(ctx, recovery.ScopeOf(run), target))
 		}
 		if err != nil {
 			k.Warn(run, err.Error())
@@ -171,7 +156,7 @@ func (k Keeper) StoreData(ctx context.Context, run *v1beta1.RecoveryRun) {
 	m, err := k.FactsOf(run.Namespace, recovery.OutgoingSide(run).Cluster).DataMemory(ctx)
 	var q Query
 	if err == nil {
-		q, err = k.OutgoingQuery(ctx, run)
+		q, err = k.Query(ctx, recovery.ScopeOf(run).Old)
 	}
 	if err == nil && m != nil && !m.Unfilled {
 		err = k.Points.AddData(ctx, q, run.Name, *m, k.Clock.Now())
@@ -188,7 +173,7 @@ func (k Keeper) RecallData(ctx context.Context, run *v1beta1.RecoveryRun, cluste
 	if err != nil || k.Points == nil {
 		return err
 	}
-	q, err := k.OutgoingQuery(ctx, run)
+	q, err := k.Query(ctx, recovery.ScopeOf(run).Old)
 	if err != nil {
 		return err
 	}

@@ -18,19 +18,19 @@ var errNoStore = recovery.Faultf(v1beta1.ReasonSecretsNotKept,
 	"spec.keptSecrets needs a store for recovery points, and the controller has none")
 
 // KeepSecrets saves the Secrets of spec.keptSecrets from one of the clusters of a run, and lists them in its record.
-func (k Keeper) KeepSecrets(ctx context.Context, run *v1beta1.RecoveryRun, of v1beta1.Incarnation) error {
-	names := planFor(run, of.Name).KeptSecrets
-	if len(names) == 0 || run.Spec.Operation == v1beta1.OperationDrill {
+func (k Keeper) KeepSecrets(ctx context.Context, scope recovery.Scope, of v1beta1.Incarnation) error {
+	names := scope.SideOf(of.Name).Spec.KeptSecrets
+	if len(names) == 0 || scope.Operation == v1beta1.OperationDrill {
 		return nil
 	}
 	if k.Points == nil {
 		return errNoStore
 	}
-	q, err := k.queryFor(ctx, run, of.Name)
+	q, err := k.Query(ctx, scope.SideOf(of.Name))
 	if err != nil {
 		return err
 	}
-	target, err := k.Reach(ctx, run, of, capi.RoleVerifier)
+	target, err := k.Reach(ctx, scope, of, capi.RoleVerifier)
 	var live []corev1.Secret
 	if err == nil {
 		live, err = engine.ReadKeptSecrets(ctx, target, names)
@@ -45,7 +45,7 @@ func (k Keeper) KeepSecrets(ctx context.Context, run *v1beta1.RecoveryRun, of v1
 	if err != nil {
 		return err
 	}
-	return k.ChangeClusterRecord(ctx, run.Namespace, of.Name, func(record *v1beta1.ClusterRecordSpec) error {
+	return k.ChangeClusterRecord(ctx, scope.Namespace, of.Name, func(record *v1beta1.ClusterRecordSpec) error {
 		record.KeptSecrets = mustHave(names, record.KeptSecrets, saved)
 		return nil
 	})
@@ -64,9 +64,9 @@ func (k Keeper) savedSecrets(ctx context.Context, q Query) ([]corev1.Secret, err
 
 // KeptSecrets returns the saved Secrets that the new cluster of a run gets. In a failover, those of the cluster that
 // it replaces come first. If a record lists a copy that the store lacks, it returns the others with a Fault (design rule 20).
-func (k Keeper) KeptSecrets(ctx context.Context, run *v1beta1.RecoveryRun) ([]corev1.Secret, error) {
-	names := run.Status.Pinned.Plan.KeptSecrets
-	if len(names) == 0 || run.Spec.Operation == v1beta1.OperationDrill {
+func (k Keeper) KeptSecrets(ctx context.Context, scope recovery.Scope) ([]corev1.Secret, error) {
+	names := scope.Spec.KeptSecrets
+	if len(names) == 0 || scope.Operation == v1beta1.OperationDrill {
 		return nil, nil
 	}
 	if k.Points == nil {
@@ -74,12 +74,12 @@ func (k Keeper) KeptSecrets(ctx context.Context, run *v1beta1.RecoveryRun) ([]co
 	}
 	var all []corev1.Secret
 	var lost error
-	for _, cluster := range slices.Compact([]string{recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster}) {
-		q, err := k.queryFor(ctx, run, cluster)
+	for _, cluster := range slices.Compact([]string{scope.Old.Cluster, scope.Cluster}) {
+		q, err := k.Query(ctx, scope.SideOf(cluster))
 		if err != nil {
 			return nil, err
 		}
-		record, err := k.ClusterRecord(ctx, run.Namespace, cluster)
+		record, err := k.ClusterRecord(ctx, scope.Namespace, cluster)
 		if err != nil {
 			return nil, err
 		}
@@ -104,7 +104,7 @@ func (k Keeper) KeptSecrets(ctx context.Context, run *v1beta1.RecoveryRun) ([]co
 func (k Keeper) KeepSecretsAgain(ctx context.Context, run *v1beta1.RecoveryRun) {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	if err := k.KeepSecrets(ctx, run, *recovery.Outgoing(run)); err != nil {
+	if err := k.KeepSecrets(ctx, recovery.ScopeOf(run), *recovery.Outgoing(run)); err != nil {
 		k.Warn(run, "the kept Secrets are those of the preflight: "+err.Error())
 	}
 }
@@ -114,7 +114,7 @@ func (k Keeper) KeepSecretsAgain(ctx context.Context, run *v1beta1.RecoveryRun) 
 func (k Keeper) SecretsForNewCluster(ctx context.Context, run *v1beta1.RecoveryRun) (saved []corev1.Secret, note string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	saved, err = k.KeptSecrets(ctx, run)
+	saved, err = k.KeptSecrets(ctx, recovery.ScopeOf(run))
 	if err != nil && recovery.FailsOver(run) && !recovery.IntentOf(run).Graceful() {
 		k.Warn(run, "the failover continues without some kept Secrets: "+err.Error())
 		return saved, "; not all were kept: " + err.Error(), nil

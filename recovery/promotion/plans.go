@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -79,8 +80,7 @@ func Log(
 	if plan.Spec.Source.AwaitsPromotion() {
 		return nil, true, nil
 	}
-	run := access.AsRun(plan)
-	credentials, err := access.ForUser(c, "").Source(ctx, run, plan.Spec.Source)
+	credentials, err := access.ForUser(c, "").Source(ctx, recovery.PlanScope(plan), plan.Spec.Source)
 	if err != nil {
 		return nil, false, err
 	}

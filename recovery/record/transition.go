@@ -72,9 +72,9 @@ func (r *Records) markActive(ctx context.Context, run *v1beta1.RecoveryRun, inc 
 	if inc == nil || inc.UID == "" {
 		return nil
 	}
-	clusters, err := r.ClustersOf(ctx, run, inc.Name)
+	clusters, err := r.ClustersOf(ctx, recovery.ScopeOf(run), inc.Name)
 	if err == nil {
-		err = clusters.MarkActive(ctx, access.Incarnation(run, inc), epoch, serves)
+		err = clusters.MarkActive(ctx, access.Incarnation(run.Namespace, inc), epoch, serves)
 	}
 	var gone *capi.NotFoundError
 	if errors.As(err, &gone) {

@@ -199,7 +199,7 @@ func RecordResumed(run *v1beta1.RecoveryRun, err error, now time.Time) {
 		err, keys.AnnotationReplicasBeforeTeardown)
 	if fault := recovery.AsFault(err); fault != nil && fault.Reason == v1beta1.ReasonDrainInterrupted {
 		record.Message = fault.Message
-	} else if recovery.BacksUp(run) {
+	} else if recovery.BacksUp(recovery.ScopeOf(run)) {
 		record.Message += ", and patch those with the annotation " + keys.AnnotationResumeWith + " as it says"
 	}
 	record.Message = text.Shorten(record.Message, recovery.MaxMessage)

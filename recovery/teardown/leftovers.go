@@ -106,11 +106,11 @@ func waived(l v1beta1.RecordedLeftover, waivers []v1beta1.LossWaiver, now time.T
 
 // JudgeLeftovers refuses a run whose new cluster would request resources that may still be in use;
 // nil without collisions.
-func JudgeLeftovers(run *v1beta1.RecoveryRun, collisions []string) *recovery.Fault {
+func JudgeLeftovers(plan string, collisions []string) *recovery.Fault {
 	if len(collisions) == 0 {
 		return nil
 	}
 	return recovery.Faultf(v1beta1.ReasonLeftoverCollides,
 		"%s; nothing was deleted. Release it by hand, then add its ID as leftover to spec.teardown.loss.waivers of plan %s",
-		recovery.SomeOf(collisions, "; "), recovery.IncomingSide(run).Plan)
+		recovery.SomeOf(collisions, "; "), plan)
 }

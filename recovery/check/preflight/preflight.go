@@ -21,7 +21,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
@@ -140,7 +139,7 @@ func pinRendering(p *v1beta1.PinnedInputs, f *check.Result, drill bool) {
 // Cluster says so. A failover stores which cluster its standby takes over from.
 func (j *Jobs) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	side, f := recovery.IncomingSide(run), run.Status.Failover
-	_, err := j.Points.PinID(ctx, point.PlanOf(run), run.Status.Pinned.Plan, func(record *v1beta1.ClusterRecordSpec) {
+	_, err := j.Points.PinID(ctx, recovery.ScopeOf(run).Key(), run.Status.Pinned.Plan, func(record *v1beta1.ClusterRecordSpec) {
 		switch {
 		case run.Spec.Operation == v1beta1.OperationDrill:
 		case f == nil:
@@ -157,11 +156,11 @@ func (j *Jobs) pinFound(ctx context.Context, f *check.Result) error {
 	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
 		return nil
 	}
-	clusters, err := j.ClustersOf(ctx, f.Located, f.Previous.Name)
+	clusters, err := j.ClustersOf(ctx, recovery.ScopeOf(f.Located), f.Previous.Name)
 	if err != nil {
 		return err
 	}
-	err = clusters.Pin(ctx, access.Incarnation(f.Located, f.Previous), f.Previous.KubeSystemUID)
+	err = clusters.Pin(ctx, access.Incarnation(f.Located.Namespace, f.Previous), f.Previous.KubeSystemUID)
 	if _, gone := errors.AsType[*capi.NotFoundError](err); gone {
 		return nil // the next phase finds that out
 	}
@@ -209,7 +208,7 @@ func (j *Jobs) recordRecheck(ctx context.Context, o recovery.Observation) error 
 // the result differs.
 func (j *Jobs) renderAgain(ctx context.Context, a action.Attempt) (any, error) {
 	run := a.Run
-	m, err := j.Renderer.Render(j.ForRendering(ctx, a), run, run.Status.Pinned.Commit)
+	m, err := j.Renderer.Render(j.ForRendering(ctx, a), recovery.ScopeOf(run), run.Status.Pinned.Commit)
 	if errors.Is(err, helm.ErrLimit) || err != nil && recovery.DeletionRequested(run) {
 		// The same commit was rendered before, so the error may pass, and the cluster must come
 		// back: try again until the phase times out.

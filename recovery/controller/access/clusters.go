@@ -12,55 +12,46 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
-// ClustersOf returns access to the management cluster of one of the run's clusters, after a check that
+// ClustersOf returns access to the management cluster of one of the scope's clusters, after a check that
 // it is the pinned one. Call it again before each use.
-func (a *Access) ClustersOf(ctx context.Context, run *v1beta1.RecoveryRun, cluster string) (*capi.Clusters, error) {
-	named, pinned := failover.ManagedBy(run, cluster)
-	if named != nil && pinned == "" && run.Status.Pinned.Commit != "" {
+func (a *Access) ClustersOf(ctx context.Context, scope recovery.Scope, cluster string) (*capi.Clusters, error) {
+	side := scope.SideOf(cluster)
+	named, pinned := side.Spec.Cluster.ManagementClusterSecretRef, side.ManagementUID
+	if named != nil && pinned == "" && scope.Checked {
 		return nil, &capi.NotReadyError{Reason: v1beta1.ReasonManagementSilent, Message: fmt.Sprintf(
 			"its management cluster (Secret %s) did not answer when the run started, so its identity is unknown", named.Name)}
 	}
-	clusters, _, err := a.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: named, UID: pinned})
+	clusters, _, err := a.Managements.Find(ctx, management.Place{Namespace: scope.Namespace, Named: named, UID: pinned})
 	if err != nil {
 		return nil, err
 	}
-	clusters = clusters.For(recovery.PlanOf(run, cluster))
-	clusters.LowPriority = run.Spec.Schedule != nil
+	clusters = clusters.For(side.Plan)
+	clusters.LowPriority = scope.Intent.By == recovery.BySchedule
 	return clusters, nil
 }
 
 // Observe reads a cluster that the run works on, without a cache. It also returns the access to its
 // management cluster.
-func (a *Access) Observe(ctx context.Context, run *v1beta1.RecoveryRun, cluster string) (*capi.Clusters, capi.Observation, error) {
-	clusters, err := a.ClustersOf(ctx, run, cluster)
+func (a *Access) Observe(ctx context.Context, scope recovery.Scope, cluster string) (*capi.Clusters, capi.Observation, error) {
+	clusters, err := a.ClustersOf(ctx, scope, cluster)
 	if err != nil {
 		return nil, capi.Observation{}, err
 	}
-	obs, err := clusters.Observe(ctx, run.Namespace, cluster)
+	obs, err := clusters.Observe(ctx, scope.Namespace, cluster)
 	return clusters, obs, err
 }
 
 // ManagementOf returns access to the current management cluster of a plan's cluster.
 func (a *Access) ManagementOf(ctx context.Context, plan *v1beta1.RecoveryPlan) (*capi.Clusters, error) {
-	clusters, _, err := a.Managements.Find(ctx, management.PlaceOf(plan))
-	if err != nil {
-		return nil, err
-	}
-	return clusters.For(plan.Name), nil
+	return a.ClustersOf(ctx, recovery.PlanScope(plan), plan.Spec.Cluster.Name)
 }
 
 // ObservePlan is like Observe, for the cluster of a plan.
 func (a *Access) ObservePlan(ctx context.Context, plan *v1beta1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
-	clusters, err := a.ManagementOf(ctx, plan)
-	if err != nil {
-		return nil, capi.Observation{}, err
-	}
-	observed, err := clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
-	return clusters, observed, err
+	return a.Observe(ctx, recovery.PlanScope(plan), plan.Spec.Cluster.Name)
 }
 
 // Located returns the run with the identities of its management clusters, which are pinned after
@@ -87,11 +78,11 @@ func (a *Access) Located(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta
 
 // Stamp raises the epoch on a cluster, on whichever management cluster it is.
 func (a *Access) Stamp(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1beta1.Incarnation, stamp capi.Stamp) error {
-	clusters, err := a.ClustersOf(ctx, run, inc.Name)
+	clusters, err := a.ClustersOf(ctx, recovery.ScopeOf(run), inc.Name)
 	if err != nil {
 		return err
 	}
-	return clusters.Fence(ctx, Incarnation(run, inc), stamp)
+	return clusters.Fence(ctx, Incarnation(run.Namespace, inc), stamp)
 }
 
 // NeverManagement refuses a management cluster: the one that has the run, the cluster's own, or

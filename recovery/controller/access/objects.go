@@ -119,9 +119,9 @@ func ClusterOf(ctx context.Context, cached client.Reader, namespace string) func
 	}
 }
 
-// Incarnation returns the identity of a cluster that the run pinned.
-func Incarnation(run *v1beta1.RecoveryRun, pinned *v1beta1.Incarnation) capi.Incarnation {
-	return capi.Incarnation{Namespace: run.Namespace, Name: pinned.Name, UID: pinned.UID}
+// Incarnation returns the identity of a cluster that a run pinned.
+func Incarnation(namespace string, pinned *v1beta1.Incarnation) capi.Incarnation {
+	return capi.Incarnation{Namespace: namespace, Name: pinned.Name, UID: pinned.UID}
 }
 
 // RunsThat returns the wanted runs among those that the API server selects.
@@ -153,12 +153,4 @@ func (a *Access) Report(ctx context.Context, run *v1beta1.RecoveryRun) (*corev1.
 		return nil, fmt.Errorf("ConfigMap %s is not the report of this run; delete it", key)
 	}
 	return held, err
-}
-
-// AsRun returns a run that has pinned a plan, and is stored nowhere.
-func AsRun(plan *v1beta1.RecoveryPlan) *v1beta1.RecoveryRun {
-	run := &v1beta1.RecoveryRun{}
-	run.Namespace, run.Spec.PlanRef.Name = plan.Namespace, plan.Name
-	run.Status.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec, CompromisedSince: plan.CompromisedSince()}
-	return run
 }

@@ -22,31 +22,31 @@ import (
 
 // Secret reads a Secret that the plan of the run names. field is where the plan names it, for the
 // message.
-func (a *Access) Secret(ctx context.Context, run *v1beta1.RecoveryRun, name, field string) (*corev1.Secret, error) {
-	key := client.ObjectKey{Namespace: run.Namespace, Name: name}
+func (a *Access) Secret(ctx context.Context, scope recovery.Scope, name, field string) (*corev1.Secret, error) {
+	key := client.ObjectKey{Namespace: scope.Namespace, Name: name}
 	found, err := Optional(ctx, a.Reader, "Secret", key, &corev1.Secret{})
 	if err == nil && found == nil {
 		fault := recovery.Faultf(v1beta1.ReasonSecretUnusable, "Secret %s (%s) does not exist", key, field)
-		return nil, unlessDestroyed(run, fault.WithRemedy("create the Secret in namespace "+key.Namespace))
+		return nil, unlessDestroyed(scope, fault.WithRemedy("create the Secret in namespace "+key.Namespace))
 	}
 	return found, err
 }
 
 // unlessDestroyed lets a run retry after a fault once the previous cluster is being deleted. Giving
 // up would leave no cluster, and the Secret may come back in time.
-func unlessDestroyed(run *v1beta1.RecoveryRun, fault *recovery.Fault) error {
-	if recovery.DeletionRequested(run) {
+func unlessDestroyed(scope recovery.Scope, fault *recovery.Fault) error {
+	if scope.Deleting {
 		return errors.New(fault.Message)
 	}
 	return fault
 }
 
 // BootstrapSecrets reads the bootstrap Secrets, which Git cannot contain.
-func (a *Access) BootstrapSecrets(ctx context.Context, run *v1beta1.RecoveryRun) ([]engine.BootstrapSecret, error) {
+func (a *Access) BootstrapSecrets(ctx context.Context, scope recovery.Scope) ([]engine.BootstrapSecret, error) {
 	var secrets []engine.BootstrapSecret
 	var faults *recovery.Fault // all of them, so that a user needs only one more run
-	for i := range run.Status.Pinned.Plan.BootstrapSecrets {
-		secret, err := a.BootstrapSecretAt(ctx, run, i)
+	for i := range scope.Spec.BootstrapSecrets {
+		secret, err := a.BootstrapSecretAt(ctx, scope, i)
 		switch fault := recovery.AsFault(err); {
 		case err == nil:
 			secrets = append(secrets, secret)
@@ -65,19 +65,19 @@ func (a *Access) BootstrapSecrets(ctx context.Context, run *v1beta1.RecoveryRun)
 }
 
 // BootstrapSecretAt reads one of them.
-func (a *Access) BootstrapSecretAt(ctx context.Context, run *v1beta1.RecoveryRun, i int) (engine.BootstrapSecret, error) {
-	entry, field := run.Status.Pinned.Plan.BootstrapSecrets[i], fmt.Sprintf("spec.bootstrapSecrets[%d]", i)
+func (a *Access) BootstrapSecretAt(ctx context.Context, scope recovery.Scope, i int) (engine.BootstrapSecret, error) {
+	entry, field := scope.Spec.BootstrapSecrets[i], fmt.Sprintf("spec.bootstrapSecrets[%d]", i)
 	name := entry.SecretRef.Name
-	if entry.DrillSecretRef != nil && run.Spec.Operation == v1beta1.OperationDrill {
+	if entry.DrillSecretRef != nil && scope.Operation == v1beta1.OperationDrill {
 		name, field = entry.DrillSecretRef.Name, field+".drillSecretRef"
 	}
-	s, err := a.Secret(ctx, run, name, field)
+	s, err := a.Secret(ctx, scope, name, field)
 	if err != nil {
 		return engine.BootstrapSecret{}, err
 	}
 	if len(s.Data) == 0 {
-		fault := recovery.Faultf(v1beta1.ReasonBootstrapSecretInvalid, "Secret %s/%s (%s) is empty", run.Namespace, s.Name, field)
-		return engine.BootstrapSecret{}, unlessDestroyed(run, fault)
+		fault := recovery.Faultf(v1beta1.ReasonBootstrapSecretInvalid, "Secret %s/%s (%s) is empty", scope.Namespace, s.Name, field)
+		return engine.BootstrapSecret{}, unlessDestroyed(scope, fault)
 	}
 	s.Name = entry.SecretRef.Name
 	return engine.BootstrapSecret{Namespace: entry.Namespace, Secret: s}, nil
@@ -88,33 +88,33 @@ const SigningKeyField = "key.pem"
 
 // SigningKey returns the key for the plan's attestations; nil if it asks for none. The preflight
 // reads it, too, to find an unusable key before anything is deleted.
-func (a *Access) SigningKey(ctx context.Context, run *v1beta1.RecoveryRun) (*attestation.SigningKey, error) {
-	ref := run.Status.Pinned.Plan.Verify.AttestationSecretRef
+func (a *Access) SigningKey(ctx context.Context, scope recovery.Scope) (*attestation.SigningKey, error) {
+	ref := scope.Spec.Verify.AttestationSecretRef
 	if ref == nil {
 		return nil, nil
 	}
 	const field = "spec.verify.attestationSecretRef"
-	s, err := a.Secret(ctx, run, ref.Name, field)
+	s, err := a.Secret(ctx, scope, ref.Name, field)
 	if err != nil {
 		return nil, err
 	}
 	text, ok := s.Data[SigningKeyField]
 	if !ok {
 		return nil, recovery.Faultf(v1beta1.ReasonSecretUnusable,
-			"Secret %s/%s (%s) has no key %s", run.Namespace, s.Name, field, SigningKeyField)
+			"Secret %s/%s (%s) has no key %s", scope.Namespace, s.Name, field, SigningKeyField)
 	}
 	key, err := attestation.ParseSigningKey(text)
 	if err != nil {
 		return nil, recovery.Faultf(v1beta1.ReasonSecretUnusable,
-			"Secret %s/%s (%s) has an invalid %s: %v", run.Namespace, s.Name, field, SigningKeyField, err)
+			"Secret %s/%s (%s) has an invalid %s: %v", scope.Namespace, s.Name, field, SigningKeyField, err)
 	}
 	return key, nil
 }
 
 // BootstrapSecretData returns the contents of the bootstrap Secrets, for definitions that
 // take values or keys from them.
-func (a *Access) BootstrapSecretData(ctx context.Context, run *v1beta1.RecoveryRun) ([]gitops.BootstrapSecret, error) {
-	secrets, err := a.BootstrapSecrets(ctx, run)
+func (a *Access) BootstrapSecretData(ctx context.Context, scope recovery.Scope) ([]gitops.BootstrapSecret, error) {
+	secrets, err := a.BootstrapSecrets(ctx, scope)
 	if err != nil {
 		return nil, err
 	}
@@ -126,12 +126,12 @@ func (a *Access) BootstrapSecretData(ctx context.Context, run *v1beta1.RecoveryR
 }
 
 // Mirrors returns the mirrors of the plan with their credentials.
-func (a *Access) Mirrors(ctx context.Context, run *v1beta1.RecoveryRun) ([]gitops.Mirror, error) {
+func (a *Access) Mirrors(ctx context.Context, scope recovery.Scope) ([]gitops.Mirror, error) {
 	var out []gitops.Mirror
-	for i, m := range run.Status.Pinned.Plan.DependencyMirrors {
+	for i, m := range scope.Spec.DependencyMirrors {
 		mirror := gitops.Mirror{From: m.From, To: m.To}
 		if m.SecretRef != nil {
-			s, err := a.Secret(ctx, run, m.SecretRef.Name, fmt.Sprintf("spec.dependencyMirrors[%d].secretRef", i))
+			s, err := a.Secret(ctx, scope, m.SecretRef.Name, fmt.Sprintf("spec.dependencyMirrors[%d].secretRef", i))
 			if err != nil {
 				return nil, err
 			}
@@ -144,17 +144,17 @@ func (a *Access) Mirrors(ctx context.Context, run *v1beta1.RecoveryRun) ([]gitop
 
 // SecretsOfPlan returns the name, type and data of each Secret that the plan of a run names. One that does not
 // exist is left out, because a run needs only some of them.
-func (a *Access) SecretsOfPlan(ctx context.Context, run *v1beta1.RecoveryRun) (secrets []corev1.Secret, err error) {
-	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&run.Status.Pinned.Plan)
+func (a *Access) SecretsOfPlan(ctx context.Context, scope recovery.Scope) (secrets []corev1.Secret, err error) {
+	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&scope.Spec)
 	if err != nil {
 		return nil, fmt.Errorf("read the plan: %w", err)
 	}
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(secretRefs(spec)))) {
 		found := &corev1.Secret{}
-		if err := a.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: name}, found); apierrors.IsNotFound(err) {
+		if err := a.Reader.Get(ctx, client.ObjectKey{Namespace: scope.Namespace, Name: name}, found); apierrors.IsNotFound(err) {
 			continue
 		} else if err != nil {
-			return nil, fmt.Errorf("read Secret %s/%s: %w", run.Namespace, name, err)
+			return nil, fmt.Errorf("read Secret %s/%s: %w", scope.Namespace, name, err)
 		}
 		secrets = append(secrets, corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Name: name, Labels: found.Labels},

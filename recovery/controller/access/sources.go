@@ -6,20 +6,21 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
 // Source reads every Secret that a source names.
-func (a *Access) Source(ctx context.Context, run *v1beta1.RecoveryRun, src v1beta1.GitSource) (engine.Access, error) {
+func (a *Access) Source(ctx context.Context, scope recovery.Scope, src v1beta1.GitSource) (engine.Access, error) {
 	var (
 		found engine.Access
 		err   error
 	)
-	if found.Auth, err = a.credentials(ctx, run, src.SecretRef, "spec.source.secretRef"); err != nil {
+	if found.Auth, err = a.credentials(ctx, scope, src.SecretRef, "spec.source.secretRef"); err != nil {
 		return engine.Access{}, err
 	}
 	for i, m := range src.Mirrors {
-		auth, err := a.credentials(ctx, run, m.SecretRef, fmt.Sprintf("spec.source.mirrors[%d].secretRef", i))
+		auth, err := a.credentials(ctx, scope, m.SecretRef, fmt.Sprintf("spec.source.mirrors[%d].secretRef", i))
 		if err != nil {
 			return engine.Access{}, err
 		}
@@ -28,7 +29,7 @@ func (a *Access) Source(ctx context.Context, run *v1beta1.RecoveryRun, src v1bet
 	if src.Verify == nil {
 		return found, nil
 	}
-	keys, err := a.Secret(ctx, run, src.Verify.SecretRef.Name, "spec.source.verify.secretRef")
+	keys, err := a.Secret(ctx, scope, src.Verify.SecretRef.Name, "spec.source.verify.secretRef")
 	if err != nil {
 		return engine.Access{}, err
 	}
@@ -37,12 +38,12 @@ func (a *Access) Source(ctx context.Context, run *v1beta1.RecoveryRun, src v1bet
 }
 
 func (a *Access) credentials(
-	ctx context.Context, run *v1beta1.RecoveryRun, ref *v1beta1.LocalSecretReference, field string,
+	ctx context.Context, scope recovery.Scope, ref *v1beta1.LocalSecretReference, field string,
 ) (source.Auth, error) {
 	if ref == nil {
 		return source.Auth{}, nil
 	}
-	s, err := a.Secret(ctx, run, ref.Name, field)
+	s, err := a.Secret(ctx, scope, ref.Name, field)
 	if err != nil {
 		return source.Auth{}, err
 	}

@@ -16,16 +16,16 @@ import (
 // Target returns access to the cluster that the run created, after a check that it is the pinned
 // one. Every write repeats the check.
 func (a *Access) Target(ctx context.Context, run *v1beta1.RecoveryRun, reads ...capi.Role) (engine.Target, error) {
-	return a.Reach(ctx, run, *run.Status.Target, capi.RoleApplier, reads...)
+	return a.Reach(ctx, recovery.ScopeOf(run), *run.Status.Target, capi.RoleApplier, reads...)
 }
 
 // Reach returns access to a pinned cluster with a role, and optionally another role for reads. The
 // credentials of Cluster API are used only to identify the cluster and to request these roles.
 func (a *Access) Reach(
-	ctx context.Context, run *v1beta1.RecoveryRun, pinned v1beta1.Incarnation, role capi.Role, reads ...capi.Role,
+	ctx context.Context, scope recovery.Scope, pinned v1beta1.Incarnation, role capi.Role, reads ...capi.Role,
 ) (engine.Target, error) {
-	inc := Incarnation(run, &pinned)
-	clusters, err := a.ClustersOf(ctx, run, inc.Name)
+	inc := Incarnation(scope.Namespace, &pinned)
+	clusters, err := a.ClustersOf(ctx, scope, inc.Name)
 	if err != nil {
 		return engine.Target{}, err
 	}

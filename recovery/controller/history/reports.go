@@ -43,7 +43,7 @@ func (s *Store) StoreFinal(ctx context.Context, o recovery.Observation) error {
 	final := s.final(ctx, o.Run, held, o.Now)
 	var key *attestation.SigningKey
 	if o.Run.Status.Pinned != nil {
-		key, err = s.SigningKey(ctx, o.Run)
+		key, err = s.SigningKey(ctx, o.Scope())
 	}
 	if err != nil { // a lost key must not keep the run from ending
 		final.Notes = append(final.Notes, "the report is not signed: "+err.Error())

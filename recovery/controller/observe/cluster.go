@@ -18,12 +18,12 @@ import (
 // Fenced is like ClustersOf, but first sets the epoch on the cluster if that failed when this process
 // claimed the run. An earlier process may still have a deletion on its way.
 func (r *Observer) Fenced(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1beta1.Incarnation) (*capi.Clusters, error) {
-	clusters, err := r.ClustersOf(ctx, run, inc.Name)
+	clusters, err := r.ClustersOf(ctx, recovery.ScopeOf(run), inc.Name)
 	epoch := r.Claims.Of(run.UID)
 	if err != nil || epoch == 0 || !r.Claims.Unfenced(run.UID, inc.Name) {
 		return clusters, err
 	}
-	if err := clusters.Fence(ctx, access.Incarnation(run, inc), capi.Stamp{Run: run.UID, Epoch: epoch}); err != nil {
+	if err := clusters.Fence(ctx, access.Incarnation(run.Namespace, inc), capi.Stamp{Run: run.UID, Epoch: epoch}); err != nil {
 		return nil, err
 	}
 	r.Claims.SetFenced(run.UID, inc.Name)
@@ -62,7 +62,7 @@ func (r *Observer) cluster(ctx context.Context, run *v1beta1.RecoveryRun, phase 
 	cluster := recovery.Cluster{Observation: obs}
 	switch phase {
 	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup, v1beta1.PhaseFence:
-		err = r.remains(ctx, clusters, &cluster, access.Incarnation(run, pinned))
+		err = r.remains(ctx, clusters, &cluster, access.Incarnation(run.Namespace, pinned))
 		if err == nil && !cluster.Exists && recovery.Deletes(phase) {
 			cluster.Ledger, err = r.lastLedger(ctx, run, pinned)
 		}
@@ -116,7 +116,7 @@ func healthOf(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cl
 	if !cluster.Exists || cluster.UID != target.UID {
 		return nil
 	}
-	config, err := clusters.Workloads().Connect(ctx, access.Incarnation(run, target))
+	config, err := clusters.Workloads().Connect(ctx, access.Incarnation(run.Namespace, target))
 	var health capi.Health
 	if err == nil {
 		health, err = clusters.Workloads().Probe(ctx, config, recovery.MinReadyNodes(run.Status.Pinned.Plan))

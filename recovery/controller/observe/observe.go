@@ -203,7 +203,7 @@ func (r *Observer) ending(ctx context.Context, o *recovery.Observation) {
 	if !teardown.DeletionUnconfirmed(o.Run) {
 		return
 	}
-	if _, o.Cluster.Observation, err = r.Observe(ctx, o.Run, o.Run.Status.Previous.Name); err != nil {
+	if _, o.Cluster.Observation, err = r.Observe(ctx, o.Scope(), o.Run.Status.Previous.Name); err != nil {
 		o.Cluster.Silent = err.Error()
 	}
 }

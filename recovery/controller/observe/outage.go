@@ -74,12 +74,13 @@ func (r *Observer) revived(ctx context.Context, o *recovery.Observation) {
 // answer at the start, the cluster is not pinned: it is read but never touched.
 func (r *Observer) oldSide(ctx context.Context, run *v1beta1.RecoveryRun) (why string, whole bool) {
 	previous, nodes := run.Status.Previous, recovery.MinReadyNodes(run.Status.Pinned.FromPlan)
-	named, pinned := failover.ManagedBy(run, previous.Name)
+	old := recovery.ScopeOf(run).Old
+	named, pinned := old.Spec.Cluster.ManagementClusterSecretRef, old.ManagementUID
 	clusters, _, err := r.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: named, UID: pinned})
 	if err != nil {
 		return "", false
 	}
-	inc := access.Incarnation(run, previous)
+	inc := access.Incarnation(run.Namespace, previous)
 	if inc.UID == "" {
 		obs, err := clusters.Observe(ctx, run.Namespace, previous.Name)
 		if err != nil || !obs.Exists {
@@ -119,7 +120,7 @@ func (r *Observer) answers(ctx context.Context, run *v1beta1.RecoveryRun) string
 	if previous == nil || previous.UID == "" {
 		return ""
 	}
-	clusters, obs, err := r.Observe(ctx, run, previous.Name)
+	clusters, obs, err := r.Observe(ctx, recovery.ScopeOf(run), previous.Name)
 	if err != nil || obs.UID != previous.UID {
 		return ""
 	}

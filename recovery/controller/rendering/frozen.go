@@ -68,24 +68,24 @@ func (r *Renderer) refreeze(ctx context.Context, run *v1beta1.RecoveryRun, secre
 	return r.Clusters.Client.Patch(ctx, held, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 }
 
-func (r *Renderer) thaw(ctx context.Context, run *v1beta1.RecoveryRun) ([]gitops.FrozenRelease, error) {
-	name := run.Status.Pinned.FrozenSecret
+func (r *Renderer) thaw(ctx context.Context, scope recovery.Scope) ([]gitops.FrozenRelease, error) {
+	name := scope.FrozenSecret
 	if name == "" {
 		return nil, nil
 	}
 	held := &corev1.Secret{}
-	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: name}, held)
-	if apierrors.IsNotFound(err) || err == nil && !metav1.IsControlledBy(held, run) {
+	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: scope.Namespace, Name: name}, held)
+	if apierrors.IsNotFound(err) || err == nil && !metav1.IsControlledBy(held, &metav1.ObjectMeta{UID: scope.RunUID}) {
 		return nil, recovery.Faultf(v1beta1.ReasonRenderChanged,
-			"Secret %s/%s with the chart output of the run no longer exists; start another run", run.Namespace, name)
+			"Secret %s/%s with the chart output of the run no longer exists; start another run", scope.Namespace, name)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("read Secret %s/%s: %w", run.Namespace, name, err)
+		return nil, fmt.Errorf("read Secret %s/%s: %w", scope.Namespace, name, err)
 	}
 	var releases []gitops.FrozenRelease
 	if err := pack.Unpack(held.Data[frozenKey], &releases); err != nil {
 		return nil, recovery.Faultf(v1beta1.ReasonRenderChanged,
-			"Secret %s/%s with the chart output of the run was changed; start another run", run.Namespace, name)
+			"Secret %s/%s with the chart output of the run was changed; start another run", scope.Namespace, name)
 	}
 	return releases, nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // mostCharts limits how many charts a run can pin in its status.
@@ -40,4 +41,10 @@ func splitPins(pins []v1beta1.PinnedSource) (charts []gitops.ChartPin, others []
 		})
 	}
 	return charts, others
+}
+
+// Pin returns a scope that renders with the same charts and sources.
+func (m *Result) Pin(scope recovery.Scope) recovery.Scope {
+	scope.Ref, scope.Sources = cmp.Or(scope.Ref, m.Rendered.Origin.Ref), m.sources()
+	return scope
 }

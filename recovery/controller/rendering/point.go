@@ -13,15 +13,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
-// PinPoint returns a copy of a run that uses a recovery point.
-func PinPoint(run *v1beta1.RecoveryRun, p *point.Point) *v1beta1.RecoveryRun {
-	run = run.DeepCopy()
-	pinned := run.Status.Pinned
-	pinned.Plan, pinned.Unpromoted = recovery.UsePoint(pinned.Plan, p.Spec), ""
-	pinned.Point = p.Name
-	return run
-}
-
 // With returns a Renderer that does not load the pinned recovery point again.
 func (r Renderer) With(loaded *point.Point) *Renderer {
 	r.loaded = loaded
@@ -30,12 +21,12 @@ func (r Renderer) With(loaded *point.Point) *Renderer {
 
 // pinnedPoint returns the recovery point of a run; nil if the run reads Git. Commands have no store, so they
 // read the same commit from Git.
-func (r *Renderer) pinnedPoint(ctx context.Context, run *v1beta1.RecoveryRun) (*point.Point, error) {
-	used := run.Status.Pinned.Point
+func (r *Renderer) pinnedPoint(ctx context.Context, scope recovery.Scope) (*point.Point, error) {
+	used := scope.Point
 	if used == "" || r.Points == nil || r.loaded != nil {
 		return r.loaded, nil
 	}
-	q, err := r.Query(ctx, run)
+	q, err := r.Query(ctx, scope.Side)
 	if err != nil {
 		return nil, err
 	}
@@ -45,41 +36,41 @@ func (r *Renderer) pinnedPoint(ctx context.Context, run *v1beta1.RecoveryRun) (*
 }
 
 // Point returns the manifests of a run as a recovery point that is not verified.
-func (r *Renderer) Point(ctx context.Context, run *v1beta1.RecoveryRun, m *Result, at time.Time) (point.Point, error) {
-	if recovery.AfterAttack(run) && run.Status.Pinned.Point == "" { // the point would count as older than the attack
+func (r *Renderer) Point(ctx context.Context, scope recovery.Scope, m *Result, at time.Time) (point.Point, error) {
+	if scope.AfterAttack() && scope.Point == "" { // the point would count as older than the attack
 		return point.Point{}, errors.New("the plan is marked as compromised, so no recovery point is made from Git")
 	}
-	setting, err := r.setting(ctx, run, m)
+	setting, err := r.setting(ctx, scope, m)
 	if err != nil {
 		return point.Point{}, err
 	}
-	q, err := r.Query(ctx, run)
+	q, err := r.Query(ctx, scope.Side)
 	if err != nil {
 		return point.Point{}, err
 	}
-	spec := run.Status.Pinned.Plan
+	spec := scope.Spec
 	spec.Source.URL = m.Repository
 	content, err := m.Rendered.Inputs(ctx, point.MaxInputs)
 	return point.Point{
-		ID: q.ID, Plan: q.Plan, Spec: spec, Run: run.Name, Time: at.UTC(), Inputs: content, Setting: setting,
+		ID: q.ID, Plan: q.Plan, Spec: spec, Run: scope.Run, Time: at.UTC(), Inputs: content, Setting: setting,
 		Ref: m.Rendered.Origin.Ref, Commit: m.Rendered.Commit, Sources: m.sources(),
-		CompromisedSince: recovery.CompromisedSince(run).UTC(),
+		CompromisedSince: scope.CompromisedSince.UTC(),
 	}, err
 }
 
-func (r *Renderer) setting(ctx context.Context, run *v1beta1.RecoveryRun, m *Result) (s point.Setting, err error) {
+func (r *Renderer) setting(ctx context.Context, scope recovery.Scope, m *Result) (s point.Setting, err error) {
 	s.Inventory = exposure.Inventory(m.Rendered.State)
-	plan, err := r.PlanNamed(ctx, run.Namespace, point.PlanOf(run).Name)
+	plan, err := r.PlanNamed(ctx, scope.Namespace, scope.Plan)
 	if err != nil {
 		return s, err
 	}
 	if plan != nil {
 		s.Labels = plan.Labels
-		if run.Status.Pinned.Point != "" {
+		if scope.Point != "" {
 			s.Spec = &plan.Spec
 		}
 	}
-	s.Secrets, err = r.SecretsOfPlan(ctx, run)
+	s.Secrets, err = r.SecretsOfPlan(ctx, scope)
 	return s, err
 }
 
@@ -87,14 +78,14 @@ func (r *Renderer) setting(ctx context.Context, run *v1beta1.RecoveryRun, m *Res
 func (r *Renderer) StoreVerified(ctx context.Context, pool *work.Pool, run *v1beta1.RecoveryRun) (string, error) {
 	m, err := Unpacked(pool, run.UID)
 	if err != nil { // another process verified the cluster
-		if m, err = r.Render(ctx, run, run.Status.Pinned.Commit); err != nil {
+		if m, err = r.Render(ctx, recovery.ScopeOf(run), run.Status.Pinned.Commit); err != nil {
 			return "", fmt.Errorf("render commit %.12s again: %w", run.Status.Pinned.Commit, err)
 		}
 	}
 	if m.Differs(run) {
 		return "", errors.New("since Refloat restarted, the commit no longer renders to what was verified; run a drill")
 	}
-	p, err := r.Point(ctx, run, m, run.Status.RecoveredAt.Time)
+	p, err := r.Point(ctx, recovery.ScopeOf(run), m, run.Status.RecoveredAt.Time)
 	if err != nil {
 		return "", err
 	}

@@ -5,7 +5,6 @@ package rendering
 import (
 	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -38,14 +37,14 @@ type Renderer struct {
 }
 
 // DrillOptions returns the drill profile of a run; nil if its manifests are applied unchanged.
-func (r *Renderer) DrillOptions(run *v1beta1.RecoveryRun) (*drill.Options, error) {
-	policy := run.Status.Pinned.Plan.Drill
-	if run.Spec.Operation != v1beta1.OperationDrill && !r.AlwaysDrill || policy.Profile == v1beta1.ProfileNone {
+func (r *Renderer) DrillOptions(scope recovery.Scope) (*drill.Options, error) {
+	policy := scope.Spec.Drill
+	if scope.Operation != v1beta1.OperationDrill && !r.AlwaysDrill || policy.Profile == v1beta1.ProfileNone {
 		return nil, nil
 	}
 	o, err := engine.DrillOptions(policy)
 	if err == nil {
-		o.OtherServers = run.Status.Pinned.OtherServers
+		o.OtherServers = scope.OtherServers
 	}
 	return o, err
 }
@@ -61,20 +60,20 @@ type Result struct {
 }
 
 // Render renders the pinned commit, or what the plan refers to now if commit is empty.
-func (r *Renderer) Render(ctx context.Context, run *v1beta1.RecoveryRun, commit string) (*Result, error) {
+func (r *Renderer) Render(ctx context.Context, scope recovery.Scope, commit string) (*Result, error) {
 	if commit == "" {
-		return r.RenderFrozen(ctx, run, "", nil)
+		return r.RenderFrozen(ctx, scope, "", nil)
 	}
-	frozen, err := r.thaw(ctx, run)
+	frozen, err := r.thaw(ctx, scope)
 	if err != nil {
 		return nil, err
 	}
-	return r.RenderFrozen(ctx, run, commit, frozen)
+	return r.RenderFrozen(ctx, scope, commit, frozen)
 }
 
 // ForLint renders the units of the current commit that can be read, as in engine.RenderRequest.OnlyForLint.
-func (r *Renderer) ForLint(ctx context.Context, run *v1beta1.RecoveryRun) (*engine.Rendered, error) {
-	request, err := r.request(ctx, run, "", nil)
+func (r *Renderer) ForLint(ctx context.Context, scope recovery.Scope) (*engine.Rendered, error) {
+	request, err := r.request(ctx, scope, "", nil)
 	if err != nil {
 		return nil, err
 	}
@@ -84,15 +83,15 @@ func (r *Renderer) ForLint(ctx context.Context, run *v1beta1.RecoveryRun) (*engi
 
 // request returns the request for a commit, with the Secrets that it needs.
 func (r *Renderer) request(
-	ctx context.Context, run *v1beta1.RecoveryRun, commit string, frozen []gitops.FrozenRelease,
+	ctx context.Context, scope recovery.Scope, commit string, frozen []gitops.FrozenRelease,
 ) (request engine.RenderRequest, err error) {
-	plan := run.Status.Pinned.Plan
+	plan := scope.Spec
 	if plan.Source.AwaitsPromotion() { // without a ref, the default branch would be read
 		return request, recovery.Faultf(v1beta1.ReasonNotPromoted,
 			"no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat cluster promote, or set spec.source.ref.commit",
 			plan.Source.PromotedFrom.Plan)
 	}
-	from, err := r.pinnedPoint(ctx, run)
+	from, err := r.pinnedPoint(ctx, scope)
 	if err != nil {
 		return request, err
 	}
@@ -101,55 +100,41 @@ func (r *Renderer) request(
 		src.SecretRef, src.Mirrors = nil, nil
 		plan.Source.URL = from.Spec.Source.URL // the repository may have moved, and the manifests refer to it by its old URL
 	}
-	credentials, err := r.Source(ctx, run, src)
+	credentials, err := r.Source(ctx, scope, src)
 	if err != nil {
 		return request, err
 	}
-	name := recovery.TargetName(run, plan.Cluster.Name)
-	request = engine.RequestFor(plan, run.Namespace, name, commit, credentials)
-	request.Directories, request.Confirm, request.Record = failover.Directories(run), r.Confirm, r.Points != nil && !r.Confirm
-	request.Since = cmp.Or(r.Since, acceptedSince(run))
-	request.Suspension = run.Status.Pinned.Suspension
-	if request.BootstrapSecrets, err = r.BootstrapSecretData(ctx, run); err != nil {
+	request = engine.RequestFor(plan, scope.Namespace, scope.Target, commit, credentials)
+	request.Directories, request.Confirm, request.Record = failover.Directories(scope), r.Confirm, r.Points != nil && !r.Confirm
+	request.Since = cmp.Or(r.Since, scope.Since)
+	request.Suspension = scope.Suspension
+	if request.BootstrapSecrets, err = r.BootstrapSecretData(ctx, scope); err != nil {
 		return request, err
 	}
 	if commit != "" {
-		request.Frozen, request.Ref = frozen, run.Status.Pinned.Ref
-		request.Charts, request.Sources = splitPins(run.Status.Pinned.Sources)
+		request.Frozen, request.Ref = frozen, scope.Ref
+		request.Charts, request.Sources = splitPins(scope.Sources)
 	}
 	if from != nil {
 		request.Replay, request.ReplayName, request.Commit, request.Ref = from.Inputs, from.Name, from.Commit, from.Ref
 		request.Charts, request.Sources = splitPins(from.Sources)
-	} else if request.Mirrors, err = r.Mirrors(ctx, run); err != nil {
+	} else if request.Mirrors, err = r.Mirrors(ctx, scope); err != nil {
 		return request, err
 	}
-	if request.Drill, err = r.DrillOptions(run); err != nil {
+	if request.Drill, err = r.DrillOptions(scope); err != nil {
 		return request, err
 	}
-	if run.Spec.Operation == v1beta1.OperationDrill && request.Drill == nil {
+	if scope.Operation == v1beta1.OperationDrill && request.Drill == nil {
 		request.Data = false // without the profile, the restored databases would write to the real archives
 	}
 	return request, nil
 }
 
-// sharedAnswers is how old an answer of the Git server may be when a scheduled run starts.
-const sharedAnswers = time.Minute
-
-// acceptedSince lets the runs of a schedule share the answers of a Git server. Other runs ask for themselves, because
-// a user may have pushed a moment ago.
-func acceptedSince(run *v1beta1.RecoveryRun) time.Time {
-	by, started := run.Spec.Schedule, run.Status.StartedAt
-	if by == nil || started == nil {
-		return time.Time{}
-	}
-	return slices.MaxFunc([]time.Time{by.Due.Time, run.CreationTimestamp.Add(time.Second), started.Add(-sharedAnswers)}, time.Time.Compare)
-}
-
 // RenderFrozen renders a commit with the pins of the run and with the stored chart output.
 func (r *Renderer) RenderFrozen(
-	ctx context.Context, run *v1beta1.RecoveryRun, commit string, frozen []gitops.FrozenRelease,
+	ctx context.Context, scope recovery.Scope, commit string, frozen []gitops.FrozenRelease,
 ) (*Result, error) {
-	request, err := r.request(ctx, run, commit, frozen)
+	request, err := r.request(ctx, scope, commit, frozen)
 	if err != nil {
 		return nil, err
 	}
@@ -157,7 +142,7 @@ func (r *Renderer) RenderFrozen(
 	if err != nil {
 		return nil, err
 	}
-	m, err := checked(run, request, rendered)
+	m, err := checked(scope, request, rendered)
 	if err != nil {
 		return nil, &engine.CommitError{Commit: rendered.Commit, Author: rendered.Author, Err: err}
 	}
@@ -165,7 +150,7 @@ func (r *Renderer) RenderFrozen(
 }
 
 // checked refuses a rendering that no run can use.
-func checked(run *v1beta1.RecoveryRun, request engine.RenderRequest, rendered *engine.Rendered) (*Result, error) {
+func checked(scope recovery.Scope, request engine.RenderRequest, rendered *engine.Rendered) (*Result, error) {
 	if len(rendered.Charts) > mostCharts {
 		return nil, recovery.Faultf(v1beta1.ReasonStateInvalid,
 			"commit %s needs %d charts (limit %d); split the plan, or commit charts to the repository",
@@ -179,19 +164,18 @@ func checked(run *v1beta1.RecoveryRun, request engine.RenderRequest, rendered *e
 		return nil, err
 	}
 	m := &Result{Rendered: rendered, Cluster: cluster, Repository: request.Source.URL}
-	if note := recovery.SuspensionNote(run); note != "" && m.Suspends(run) {
+	if note := recovery.SuspensionNote(scope); note != "" && m.Suspends(scope) {
 		rendered.Warn(note)
 	}
-	if warning := cmp.Or(recovery.PointNote(run), recovery.UnpromotedWarning(run)); warning != "" {
+	if warning := cmp.Or(scope.PointNote, recovery.UnpromotedWarning(scope)); warning != "" {
 		rendered.Warn(warning)
 	}
 	return m, nil
 }
 
 // Suspends reports whether the suspension of a run has an effect. After an attack, the plan needs a release in any case.
-func (m *Result) Suspends(run *v1beta1.RecoveryRun) bool {
-	pinned := run.Status.Pinned
-	return pinned.Suspension != nil && (m.Rendered.Suspended || len(pinned.Plan.Hubs) > 0 || pinned.Suspension.AfterAttack)
+func (m *Result) Suspends(scope recovery.Scope) bool {
+	return scope.Suspension != nil && (m.Rendered.Suspended || len(scope.Spec.Hubs) > 0 || scope.Suspension.AfterAttack)
 }
 
 // Notes returns what a reader of the report should know.
@@ -217,15 +201,10 @@ func ClusterCreated(run *v1beta1.RecoveryRun) bool {
 }
 
 // RenderAs renders with the pins of another run of the plan.
-func (r *Renderer) RenderAs(ctx context.Context, run, other *v1beta1.RecoveryRun) (*Result, error) {
-	as := run.DeepCopy()
-	pinned, from := as.Status.Pinned, other.Status.Pinned
-	pinned.Sources, pinned.Ref, pinned.FrozenSecret = from.Sources, from.Ref, ""
-	frozen, err := r.thaw(ctx, other)
-	if err != nil {
-		return nil, err
-	}
-	return r.RenderFrozen(ctx, as, from.Commit, frozen)
+func (r *Renderer) RenderAs(ctx context.Context, scope recovery.Scope, other *v1beta1.RecoveryRun) (*Result, error) {
+	from := other.Status.Pinned
+	scope.Sources, scope.Ref, scope.FrozenSecret, scope.RunUID = from.Sources, from.Ref, from.FrozenSecret, other.UID
+	return r.Render(ctx, scope, from.Commit)
 }
 
 // AddOns returns the objects that Cluster API applies to a cluster besides the workloads.
@@ -242,18 +221,18 @@ func (m *Result) AddOns(ctx context.Context, clusters *capi.Clusters, name strin
 // VerifySettings returns how the cluster that a run creates or switches to is verified. A new cluster
 // has no inventory yet.
 func (m *Result) VerifySettings(
-	ctx context.Context, a *access.Access, run *v1beta1.RecoveryRun, cluster string, isNew bool,
+	ctx context.Context, a *access.Access, scope recovery.Scope, cluster string, isNew bool,
 ) (engine.VerifySettings, error) {
-	plan := run.Status.Pinned.Plan
-	settings := engine.VerifySettings{Thorough: plan.Verify.Thorough, Promoted: m.Rendered.Data != nil && recovery.FailsOver(run)}
-	clusters, err := a.ClustersOf(ctx, run, cluster)
+	plan := scope.Spec
+	settings := engine.VerifySettings{Thorough: plan.Verify.Thorough, Promoted: m.Rendered.Data != nil && scope.FailsOver()}
+	clusters, err := a.ClustersOf(ctx, scope, cluster)
 	if err != nil {
 		return settings, err
 	}
 	addOns, err := m.AddOns(ctx, clusters, cluster)
 	settings.Expected = append(addOns, teardown.ExpectedOfPlan(plan)...)
 	if err == nil && !isNew {
-		settings.Inventory, err = a.FactsOf(run.Namespace, cluster).Inventory(ctx)
+		settings.Inventory, err = a.FactsOf(scope.Namespace, cluster).Inventory(ctx)
 	}
 	return settings, err
 }

@@ -82,7 +82,7 @@ func (r *Rebuilder) verify(ctx context.Context, a action.Attempt) (any, error) {
 	}
 	before, _ := a.Previous.(*comparison)
 	isNew := run.Status.Retried == nil && !recovery.FailsOver(run)
-	settings, err := m.VerifySettings(ctx, r.Access, run, run.Status.Target.Name, isNew)
+	settings, err := m.VerifySettings(ctx, r.Access, recovery.ScopeOf(run), run.Status.Target.Name, isNew)
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +169,7 @@ func (r *Rebuilder) recordVerification(ctx context.Context, o recovery.Observati
 }
 
 func (r *Rebuilder) writeBootstrapSecrets(ctx context.Context, o recovery.Observation) error {
-	secrets, err := r.BootstrapSecrets(ctx, o.Run)
+	secrets, err := r.BootstrapSecrets(ctx, o.Scope())
 	if err != nil {
 		return err
 	}

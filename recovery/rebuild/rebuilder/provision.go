@@ -29,7 +29,7 @@ func (r *Rebuilder) create(ctx context.Context, o recovery.Observation) error {
 	if err != nil {
 		return err
 	}
-	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
+	clusters, err := r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func (r *Rebuilder) StartUnrecorded(ctx context.Context, run *v1beta1.RecoveryRu
 	if target == nil || target.UID != "" {
 		return
 	}
-	clusters, seen, err := r.Observe(ctx, run, target.Name)
+	clusters, seen, err := r.Observe(ctx, recovery.ScopeOf(run), target.Name)
 	if err == nil && seen.Exists && seen.Stamp.Run == run.UID {
 		err = clusters.Pin(ctx, seen.Incarnation, "")
 	}
@@ -81,7 +81,7 @@ func (r *Rebuilder) clear(ctx context.Context, o recovery.Observation) error {
 	if err := r.OwnsRun(ctx, o); err != nil {
 		return err
 	}
-	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
+	clusters, err := r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
 	if err != nil {
 		return err
 	}
@@ -97,11 +97,11 @@ func (r *Rebuilder) pinTarget(ctx context.Context, o recovery.Observation, inc c
 // pinSystem pins the kube-system UID of the new cluster, unless it is that of the management
 // cluster or of another cluster.
 func (r *Rebuilder) pinSystem(ctx context.Context, o recovery.Observation) error {
-	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
+	clusters, err := r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
 	if err != nil {
 		return err
 	}
-	config, err := clusters.Workloads().Connect(ctx, access.Incarnation(o.Run, o.Run.Status.Target))
+	config, err := clusters.Workloads().Connect(ctx, access.Incarnation(o.Run.Namespace, o.Run.Status.Target))
 	if err != nil {
 		return err
 	}
@@ -115,7 +115,7 @@ func (r *Rebuilder) pinSystem(ctx context.Context, o recovery.Observation) error
 	if err := r.RefuseKnownCluster(ctx, o.Run, health.KubeSystemUID); err != nil {
 		return err
 	}
-	if err := clusters.Pin(ctx, access.Incarnation(o.Run, o.Run.Status.Target), health.KubeSystemUID); err != nil {
+	if err := clusters.Pin(ctx, access.Incarnation(o.Run.Namespace, o.Run.Status.Target), health.KubeSystemUID); err != nil {
 		return err
 	}
 	if err := rotated(ctx, clusters, o.Run); err != nil {
@@ -134,7 +134,7 @@ func rotated(ctx context.Context, clusters *capi.Clusters, run *v1beta1.Recovery
 	if previous == nil || previous.CAFingerprint == "" {
 		return nil
 	}
-	certificate, err := clusters.Catalog().CACertificate(ctx, access.Incarnation(run, run.Status.Target))
+	certificate, err := clusters.Catalog().CACertificate(ctx, access.Incarnation(run.Namespace, run.Status.Target))
 	if err != nil || capi.Fingerprint(certificate) != previous.CAFingerprint {
 		return err
 	}
@@ -176,7 +176,7 @@ func (r *Rebuilder) RefuseKnownCluster(ctx context.Context, run *v1beta1.Recover
 // identity returns the kube-system UID of a cluster; empty if the cluster does not exist or has not
 // answered for a minute.
 func (r *Rebuilder) identity(ctx context.Context, run *v1beta1.RecoveryRun, name string) (types.UID, error) {
-	clusters, obs, err := r.Observe(ctx, run, name)
+	clusters, obs, err := r.Observe(ctx, recovery.ScopeOf(run), name)
 	if err != nil || !obs.Exists {
 		return "", err
 	}
@@ -204,11 +204,11 @@ func (r *Rebuilder) identity(ctx context.Context, run *v1beta1.RecoveryRun, name
 // markApplied sets a condition that users can add to the availability gates of a Cluster, so that
 // Available also means rebuilt and verified.
 func (r *Rebuilder) markApplied(ctx context.Context, o recovery.Observation) error {
-	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
+	clusters, err := r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
 	if err != nil {
 		return err
 	}
-	return clusters.MarkApplied(ctx, access.Incarnation(o.Run, o.Run.Status.Target), metav1.Condition{
+	return clusters.MarkApplied(ctx, access.Incarnation(o.Run.Namespace, o.Run.Status.Target), metav1.Condition{
 		Type: v1beta1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: v1beta1.ReasonSucceeded,
 		Message: fmt.Sprintf("run %s applied and verified commit %s", o.Run.Name, o.Run.Status.Pinned.Commit),
 	})
@@ -217,7 +217,7 @@ func (r *Rebuilder) markApplied(ctx context.Context, o recovery.Observation) err
 // pinFoundTarget pins a Cluster that this run created just before a crash. Pin also starts it,
 // because Cluster API does not delete paused Clusters.
 func (r *Rebuilder) pinFoundTarget(ctx context.Context, o recovery.Observation) error {
-	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
+	clusters, err := r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
 	if err != nil {
 		return err
 	}

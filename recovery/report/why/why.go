@@ -125,7 +125,7 @@ func (by adviser) succeeded(run *v1beta1.RecoveryRun, a Answer) Answer {
 	if note := recovery.PointNote(run); note != "" {
 		a.Cause += "; " + note
 	}
-	if note := recovery.SuspensionNote(run); note != "" {
+	if note := recovery.SuspensionNote(recovery.ScopeOf(run)); note != "" {
 		a.Cause += "; " + note
 	}
 	return a

@@ -82,7 +82,7 @@ func (d *Destroyer) backUp(
 		return nil, err
 	}
 	// To create pods in any namespace is as much as an administrator can do.
-	target, err := d.Reach(ctx, run, *previous, capi.RoleApplier)
+	target, err := d.Reach(ctx, recovery.ScopeOf(run), *previous, capi.RoleApplier)
 	if err != nil {
 		return nil, err
 	}
@@ -145,10 +145,10 @@ func (d *Destroyer) recordBackup(ctx context.Context, o recovery.Observation) er
 // would start with empty ones, so they stay stopped and the backup stays the last one.
 func (d *Destroyer) resumeWriters(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	previous := run.Status.Previous
-	if !recovery.BacksUp(run) {
+	if !recovery.BacksUp(recovery.ScopeOf(run)) {
 		return nil
 	}
-	target, err := d.Reach(ctx, run, *previous, capi.RoleApplier)
+	target, err := d.Reach(ctx, recovery.ScopeOf(run), *previous, capi.RoleApplier)
 	if err != nil {
 		return err
 	}

@@ -35,7 +35,7 @@ func (d *Destroyer) adopt(ctx context.Context, o recovery.Observation) error {
 	if err != nil || m == nil {
 		return err
 	}
-	clusters, err := d.ClustersOf(ctx, o.Run, o.Cluster.Name)
+	clusters, err := d.ClustersOf(ctx, o.Scope(), o.Cluster.Name)
 	if err != nil {
 		return err
 	}
@@ -57,8 +57,8 @@ func (d *Destroyer) recordDelete(ctx context.Context, o recovery.Observation) er
 
 // delete sends the deletion of a Cluster, or deletes what is left of one that no longer exists.
 func (d *Destroyer) delete(ctx context.Context, o recovery.Observation, decision recovery.Decision) error {
-	inc := access.Incarnation(o.Run, recovery.Outgoing(o.Run))
-	clusters, err := d.ClustersOf(ctx, o.Run, inc.Name)
+	inc := access.Incarnation(o.Run.Namespace, recovery.Outgoing(o.Run))
+	clusters, err := d.ClustersOf(ctx, o.Scope(), inc.Name)
 	if err != nil {
 		return err
 	}

@@ -64,7 +64,7 @@ func (d *Destroyer) survey(ctx context.Context, a action.Attempt) (any, error) {
 	case fault != nil || ctx.Err() != nil || silent < recovery.SilenceTimeout:
 		return teardown.Surveyed{}, err
 	}
-	if l := a.Run.Status.Loss; recovery.BacksUp(a.Run) && (l == nil || l.Unreadable == "") { // the check for losses counted on the backup
+	if l := a.Run.Status.Loss; recovery.BacksUp(a.Scope()) && (l == nil || l.Unreadable == "") { // the check for losses counted on the backup
 		return teardown.Surveyed{}, recovery.Faultf(v1beta1.ReasonNotBackedUp,
 			"Cluster %s was not deleted, because it does not answer and so got no last backup: %v",
 			a.Run.Status.Previous.Name, err)
@@ -113,7 +113,7 @@ func newest(record *v1beta1.DrainRecord) time.Time {
 // outgoing returns access to the cluster that the phase deletes, after a check that it is the pinned
 // one.
 func (d *Destroyer) outgoing(ctx context.Context, o recovery.Observation) (engine.Target, error) {
-	return d.Reach(ctx, o.Run, *recovery.Outgoing(o.Run), capi.RoleDestroyer)
+	return d.Reach(ctx, o.Scope(), *recovery.Outgoing(o.Run), capi.RoleDestroyer)
 }
 
 const (
@@ -128,14 +128,14 @@ const (
 func (d *Destroyer) resumeDrained(ctx context.Context, o recovery.Observation) error {
 	bounded, cancel := context.WithTimeout(ctx, resumeTimeout)
 	defer cancel()
-	target, err := d.Reach(bounded, o.Run, *o.Run.Status.Previous, capi.RoleDestroyer)
+	target, err := d.Reach(bounded, o.Scope(), *o.Run.Status.Previous, capi.RoleDestroyer)
 	if err == nil {
 		err = d.resumeWriters(bounded, o.Run)
 	}
 	if err == nil {
 		err = d.Drainer.Resume(bounded, target)
 	}
-	if err == nil && recovery.BacksUp(o.Run) {
+	if err == nil && recovery.BacksUp(o.Scope()) {
 		d.Points.StoreData(bounded, o.Run)
 	}
 	var gone *capi.NotFoundError

@@ -21,8 +21,8 @@ const BusyOwnerTimeout = 30 * time.Second
 
 // suspendOwners suspends the Flux and Argo CD objects that would recreate the outgoing cluster.
 func (d *Destroyer) suspendOwners(ctx context.Context, o recovery.Observation) error {
-	inc := access.Incarnation(o.Run, teardown.Replaced(o.Run))
-	clusters, err := d.ClustersOf(ctx, o.Run, inc.Name)
+	inc := access.Incarnation(o.Run.Namespace, teardown.Replaced(o.Run))
+	clusters, err := d.ClustersOf(ctx, o.Scope(), inc.Name)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func (d *Destroyer) resumeOwners(ctx context.Context, o recovery.Observation) er
 	all := slices.Clone(o.Run.Status.GitOpsOwners)
 	for i, owner := range all {
 		ref, reason := recovery.OwnerRef(owner), v1beta1.ReasonGitOpsOwner
-		clusters, err := d.ClustersOf(ctx, o.Run, owner.Cluster)
+		clusters, err := d.ClustersOf(ctx, o.Scope(), owner.Cluster)
 		if old := o.Run.Status.Compromised; o.Marked != "" || old != nil && old.Name == owner.Cluster {
 			all[i].Outcome, err = "is not resumed, because a commit could delete the evidence. After the investigation: "+ref.ResumeCommand(), nil
 		} else if err == nil {
