@@ -167,9 +167,10 @@ func ofResult(run *v1beta1.RecoveryRun) []Event {
 		return one(e)
 	}
 	failure := run.Status.Failure
-	if f := run.Status.Failover; f != nil && failure == nil {
+	if run.Status.Failover != nil && failure == nil {
+		from, to := recovery.SidesOf(run)
 		e := about(run, v1beta1.EventSwitched, Once, ended, "is complete")
-		e.Message = fmt.Sprintf("Cluster %s of plan %s is verified, and active instead of Cluster %s.", f.To.Cluster, f.To.Plan, f.From.Cluster)
+		e.Message = fmt.Sprintf("Cluster %s of plan %s is verified, and active instead of Cluster %s.", to.Cluster, to.Plan, from.Cluster)
 		e.Command = fmt.Sprintf("refloat report %s -n %s", run.Name, run.Namespace)
 		return one(e)
 	}

@@ -33,10 +33,11 @@ func OutcomeOf(run *v1beta1.RecoveryRun) v1beta1.DrillOutcome {
 
 func verdictOf(run *v1beta1.RecoveryRun) string {
 	f := run.Status.Failover
+	from, to := SidesOf(run)
 	s := fmt.Sprintf("Cluster %s of plan %s is active (epoch %d), %s",
-		f.To.Cluster, f.To.Plan, f.ActiveEpoch, Verdict(run))
+		to.Cluster, to.Plan, f.ActiveEpoch, Verdict(run))
 	if f.Fence == v1beta1.FenceWaived {
-		s += fmt.Sprintf("; Cluster %s of plan %s could not be fenced and may still run", f.From.Cluster, f.From.Plan)
+		s += fmt.Sprintf("; Cluster %s of plan %s could not be fenced and may still run", from.Cluster, from.Plan)
 	}
 	return s
 }

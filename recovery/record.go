@@ -19,11 +19,7 @@ import (
 // ApprovalDigest covers everything that a user approves. If any of it changes, older approvals do
 // not count.
 func ApprovalDigest(run *v1beta1.RecoveryRun) string {
-	pinned, outgoing := run.Status.Pinned, OutgoingTarget(run)
-	var to *v1beta1.FailoverSide
-	if f := run.Status.Failover; f != nil {
-		to = &f.To
-	}
+	pinned, outgoing, to := run.Status.Pinned, OutgoingTarget(run), IncomingSide(run)
 	raw, err := json.Marshal(struct {
 		Run, Plan                           types.UID
 		PlanGeneration                      int64
@@ -31,10 +27,11 @@ func ApprovalDigest(run *v1beta1.RecoveryRun) string {
 		Commit, RenderDigest, ClusterDigest string
 		Cluster                             string
 		ClusterUID                          types.UID
-		To                                  *v1beta1.FailoverSide `json:",omitempty"`
+		ToPlan                              types.UID
+		ToCluster                           string
 	}{
 		run.UID, pinned.PlanUID, pinned.PlanGeneration, run.Spec.Operation,
-		pinned.Commit, pinned.RenderDigest, pinned.ClusterDigest, outgoing.Name, outgoing.UID, to,
+		pinned.Commit, pinned.RenderDigest, pinned.ClusterDigest, outgoing.Name, outgoing.UID, to.UID, to.Cluster,
 	})
 	if err != nil {
 		return "" // cannot happen: strings and numbers always marshal

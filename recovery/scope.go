@@ -13,6 +13,7 @@ import (
 // Side is a plan, as it was pinned or as it is now.
 type Side struct {
 	Namespace, Plan, Cluster string
+	UID                      types.UID
 	Spec                     v1beta1.RecoveryPlanSpec
 	// CompromisedSince is zero unless the plan is marked as compromised.
 	CompromisedSince time.Time
@@ -59,7 +60,7 @@ type Scope struct {
 
 // PlanScope returns the scope for the present state of a plan, whose cluster works.
 func PlanScope(plan *v1beta1.RecoveryPlan) Scope {
-	side := Side{Namespace: plan.Namespace, Plan: plan.Name, Cluster: plan.Spec.Cluster.Name, Spec: plan.Spec}
+	side := Side{Namespace: plan.Namespace, Plan: plan.Name, UID: plan.UID, Cluster: plan.Spec.Cluster.Name, Spec: plan.Spec}
 	if since := plan.CompromisedSince(); since != nil {
 		side.CompromisedSince = since.Time
 	}
@@ -73,12 +74,8 @@ func (s Side) alone() Scope {
 
 // ScopeOf returns the scope with what a run has pinned so far.
 func ScopeOf(run *v1beta1.RecoveryRun) Scope {
-	p, to := cmp.Or(run.Status.Pinned, &v1beta1.PinnedInputs{}), IncomingSide(run)
-	side := Side{run.Namespace, to.Plan, to.Cluster, p.Plan, CompromisedSince(run), p.ManagementUID}
-	old := side
-	if f := run.Status.Failover; f != nil {
-		old = Side{run.Namespace, f.From.Plan, f.From.Cluster, p.FromPlan, OutgoingCompromisedSince(run), f.FromManagementUID}
-	}
+	p := cmp.Or(run.Status.Pinned, &v1beta1.PinnedInputs{})
+	old, side := SidesOf(run)
 	return Scope{
 		Side: side, Old: old, Target: TargetName(run, side.Cluster), Operation: run.Spec.Operation, Intent: IntentOf(run),
 		Run: run.Name, RunUID: run.UID, Checked: p.Commit != "", Deleting: DeletionRequested(run),

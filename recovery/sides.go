@@ -38,29 +38,39 @@ func OutgoingPlanInStatus(run *v1beta1.RecoveryRun) *v1beta1.RecoveryPlanSpec {
 	return &run.Status.Pinned.Plan
 }
 
-// OutgoingSide returns the name of that plan, its UID and its cluster.
-func OutgoingSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
-	if f := run.Status.Failover; f != nil {
-		return f.From
+// SidesOf returns the side that a run deletes or fences, and the one that it creates. They differ only in a failover.
+// Before the run starts, only the name of its plan is known.
+func SidesOf(run *v1beta1.RecoveryRun) (from, to Side) {
+	to.Namespace, to.Plan = run.Namespace, run.Spec.PlanRef.Name
+	p, f := run.Status.Pinned, run.Status.Failover
+	if p == nil {
+		return to, to
 	}
-	return ownSide(run)
+	to.UID, to.Cluster, to.Spec = p.PlanUID, p.Plan.Cluster.Name, p.Plan
+	to.CompromisedSince, to.ManagementUID = CompromisedSince(run), p.ManagementUID
+	if f == nil {
+		return to, to
+	}
+	if request := run.Spec.Failover; request != nil {
+		to.Plan, to.UID = request.To.Name, f.ToPlanUID
+	}
+	from = Side{
+		Namespace: run.Namespace, Plan: f.FromPlan, UID: f.FromPlanUID, Cluster: p.FromPlan.Cluster.Name, Spec: p.FromPlan,
+		CompromisedSince: OutgoingCompromisedSince(run), ManagementUID: f.FromManagementUID,
+	}
+	return from, to
 }
 
-// IncomingSide returns the same for the cluster that the run creates.
-func IncomingSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
-	if f := run.Status.Failover; f != nil {
-		return f.To
-	}
-	return ownSide(run)
+// OutgoingSide returns the side that a run deletes or fences.
+func OutgoingSide(run *v1beta1.RecoveryRun) Side {
+	from, _ := SidesOf(run)
+	return from
 }
 
-// ownSide returns the plan of the run. Before the plan is pinned, only its name is known.
-func ownSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
-	side := v1beta1.FailoverSide{Plan: run.Spec.PlanRef.Name}
-	if p := run.Status.Pinned; p != nil {
-		side.UID, side.Cluster = p.PlanUID, p.Plan.Cluster.Name
-	}
-	return side
+// IncomingSide returns the side that a run creates.
+func IncomingSide(run *v1beta1.RecoveryRun) Side {
+	_, to := SidesOf(run)
+	return to
 }
 
 // DeletionRequested reports whether a run has recorded that it deletes the previous cluster.
@@ -85,11 +95,11 @@ func FenceBegan(run *v1beta1.RecoveryRun) bool {
 // LeftOpen says how to complete or undo a failover that ended after its fence began.
 func LeftOpen(run *v1beta1.RecoveryRun) string {
 	f, undo := run.Status.Failover, "refloat failover back "+run.Spec.PlanRef.Name
-	if f.From.Plan != run.Spec.PlanRef.Name {
-		undo = fmt.Sprintf("refloat failover %s --to %s", run.Spec.PlanRef.Name, f.From.Plan)
+	if f.FromPlan != run.Spec.PlanRef.Name {
+		undo = fmt.Sprintf("refloat failover %s --to %s", run.Spec.PlanRef.Name, f.FromPlan)
 	}
 	return fmt.Sprintf("the failover from plan %s to plan %s (epoch %d) is unfinished: start it again to complete it, or undo it (%s)",
-		f.From.Plan, f.To.Plan, f.ActiveEpoch, undo)
+		f.FromPlan, IncomingSide(run).Plan, f.ActiveEpoch, undo)
 }
 
 // AskedUnfenced reports whether the run waits for a user to let it continue without a fence.

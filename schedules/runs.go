@@ -125,7 +125,7 @@ func Changes(run *v1beta1.RecoveryRun) bool {
 // stateAfter returns how a finished run left the cluster of a plan; empty if the run does not tell.
 func stateAfter(run *v1beta1.RecoveryRun, plan string) State {
 	operation, failed := run.Spec.Operation, run.Status.Failure != nil
-	tookOver := run.Status.Failover != nil && run.Status.Failover.To.Plan == plan && !failed
+	tookOver := run.Spec.Failover != nil && run.Spec.Failover.To.Name == plan && !failed
 	switch {
 	case operation == v1beta1.OperationRebuild && failed:
 		return Broken

@@ -161,10 +161,15 @@ type FailoverRecord struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=63
 	PrimaryCluster string `json:"primaryCluster"`
-	// From is the plan whose cluster was active when the run started.
+	// FromPlan names the plan whose cluster was active when the run started. Its spec is in pinned.fromPlan.
 	//
 	// +required
-	From FailoverSide `json:"from"`
+	// +kubebuilder:validation:MaxLength=253
+	FromPlan string `json:"fromPlan"`
+	// FromPlanUID is the UID of that plan.
+	//
+	// +required
+	FromPlanUID types.UID `json:"fromPlanUID"`
 	// FromCompromisedSince is set if that plan was marked as compromised when the run started.
 	//
 	// +optional
@@ -178,15 +183,15 @@ type FailoverRecord struct {
 	//
 	// +optional
 	FromAlive bool `json:"fromAlive,omitempty"`
-	// FromIdle is true if the failover that this run reverts ended before it sent users to From or
-	// created anything there. Then this run does not change From.
+	// FromIdle is true if the failover that this run reverts ended before it sent users to the old cluster or
+	// created anything there. Then this run does not change that cluster.
 	//
 	// +optional
 	FromIdle bool `json:"fromIdle,omitempty"`
-	// To is the plan whose cluster takes over.
+	// ToPlanUID is the UID of the plan in spec.failover.to. Its spec is in pinned.plan.
 	//
 	// +required
-	To FailoverSide `json:"to"`
+	ToPlanUID types.UID `json:"toPlanUID"`
 	// Standby is true if the cluster that takes over existed and was verified.
 	//
 	// +optional
@@ -207,24 +212,6 @@ type FailoverRecord struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	WaiverDigest string `json:"waiverDigest,omitempty"`
-}
-
-// FailoverSide is one of the two plans of a failover.
-type FailoverSide struct {
-	// Plan is the name of the plan, in the namespace of the run.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=253
-	Plan string `json:"plan"`
-	// UID of the plan.
-	//
-	// +required
-	UID types.UID `json:"uid"`
-	// Cluster is the name of the plan's Cluster.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=63
-	Cluster string `json:"cluster"`
 }
 
 // FenceState is how far the fence of a failover is.

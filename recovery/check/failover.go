@@ -183,9 +183,9 @@ func cannotTakeOver(run *v1beta1.RecoveryRun, reason, cluster, why string) error
 // remedy returns what to do about a cluster that cannot take over.
 func remedy(run *v1beta1.RecoveryRun) string {
 	if f := run.Status.Failover; f.FromIdle { // it may be active, because it is uncertain whether it was fenced
-		return fmt.Sprintf("Fix it and start this run again, or fail over to plan %s to complete the unfinished failover", f.From.Plan)
+		return fmt.Sprintf("Fix it and start this run again, or fail over to plan %s to complete the unfinished failover", f.FromPlan)
 	}
-	return fmt.Sprintf("Fix it, or delete it (refloat teardown %s); then start the failover again", run.Status.Failover.To.Plan)
+	return fmt.Sprintf("Fix it, or delete it (refloat teardown %s); then start the failover again", recovery.IncomingSide(run).Plan)
 }
 
 // verifyStandby compares a standby with the rendered manifests before anything is fenced. The

@@ -202,7 +202,7 @@ func leadsTo(config *rest.Config, endpoint string) bool {
 // run does not touch that Cluster, even if it comes back.
 func (s *Subject) lost(err error) {
 	s.run.Status.Failover.FromManagementUID = ""
-	s.Previous = &v1beta1.Incarnation{Name: s.run.Status.Failover.From.Cluster}
+	s.Previous = &v1beta1.Incarnation{Name: recovery.OutgoingSide(s.run).Cluster}
 	s.Notes = append(s.Notes, fmt.Sprintf("Cluster %s can only be fenced by a hook or manually: %v", s.Previous.Name, err))
 }
 

@@ -41,8 +41,9 @@ func Approval(o recovery.Observation) recovery.Decision {
 // awaitApproval says who can approve what, and why the approvals so far do not count.
 func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
 	what := "the deletion of Cluster " + recovery.OutgoingTarget(o.Run).Name
-	if f := o.Run.Status.Failover; f != nil {
-		what = fmt.Sprintf("the failover from Cluster %s to Cluster %s", f.From.Cluster, f.To.Cluster)
+	if o.Run.Status.Failover != nil {
+		from, to := recovery.SidesOf(o.Run)
+		what = fmt.Sprintf("the failover from Cluster %s to Cluster %s", from.Cluster, to.Cluster)
 	}
 	if old := o.Run.Status.Compromised; old != nil {
 		what = "the replacement of the compromised Cluster " + old.Name

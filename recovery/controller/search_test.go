@@ -519,7 +519,7 @@ func (t *team) judgeActive(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan,
 	wasActive := t.replaced[plan.Spec.Cluster.Name]
 	t.learn(run, plan)
 	for uid, cluster := range t.healthy() {
-		left := run.Spec.Failover != nil && run.Status.Failure == nil && run.Status.Failover.To.Cluster != cluster.name
+		left := run.Spec.Failover != nil && run.Status.Failure == nil && recovery.IncomingSide(run).Cluster != cluster.name
 		missed := wasActive == "" && !existed && t.owners[uid] == plan.Name
 		if t.replaced[cluster.name] != "" || left && (cluster.name == wasActive || missed) {
 			t.t.Fatalf("after %s of plan %s, cluster %s runs although another is active in its place", run.Spec.Operation, plan.Name, cluster.name)
@@ -564,7 +564,7 @@ func (t *team) drive(file *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 func (t *team) judgeDeletion(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, uid types.UID, cluster string) string {
 	acting := plan
 	if f := run.Status.Failover; f != nil {
-		acting = t.planNamed(f.From.Plan)
+		acting = t.planNamed(f.FromPlan)
 	}
 	switch rule := acting.Spec.Teardown.Policy; {
 	case run.Spec.Operation == v1beta1.OperationDrill || acting.Spec.Cluster.Name != cluster:
@@ -613,7 +613,7 @@ func (t *team) learn(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan) {
 	}
 	if recovery.FenceBegan(run) {
 		delete(t.pending, cluster)
-		switch to := run.Status.Failover.To.Cluster; {
+		switch to := recovery.IncomingSide(run).Cluster; {
 		case to == cluster:
 			delete(t.replaced, cluster)
 		case run.Status.Failure == nil:

@@ -715,7 +715,7 @@ func outcomeOf(run *v1beta1.RecoveryRun) v1beta1.RecoveryRunStatus {
 		}
 	}
 	if s.Failover != nil {
-		s.Failover.From.UID, s.Failover.To.UID = "", ""
+		s.Failover.FromPlanUID, s.Failover.ToPlanUID = "", ""
 	}
 	for i := range s.Conditions {
 		s.Conditions[i].Message = ""

@@ -154,7 +154,7 @@ func TestWeighBudget(t *testing.T) {
 // deletes counts as down. The slot is for the deleted one, which is not that of the run's plan.
 func TestBudgetOfAFailback(t *testing.T) {
 	back := ranTo("a", false, false)
-	back.Status.Failover = &v1beta1.FailoverRecord{From: v1beta1.FailoverSide{Cluster: "b"}, To: v1beta1.FailoverSide{Cluster: "a"}}
+	asFailover(back, recovery.Side{Cluster: "b"}, recovery.Side{Cluster: "a"})
 	b := budgetOf(v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")})
 	if w := consent.WeighBudget(b, back, factsOf(map[string]bool{"a": true, "b": false}), t0); w.Full != "" {
 		t.Errorf("the cluster that is down cannot be brought back: %q", w.Full)

@@ -53,7 +53,7 @@ func TestCollide(t *testing.T) {
 		"kind that is not known":  {left: v1beta1.Leftover{Kind: "Other", ID: "192.0.2.1"}, state: service},
 		"same ID, different kind": {left: v1beta1.Leftover{Kind: "Volume", ID: "192.0.2.1"}, state: service},
 	} {
-		run := deletedBy(v1beta1.FailoverSide{Cluster: "dev"}, 0)
+		run := deletedBy(recovery.Side{Cluster: "dev"}, 0)
 		run.Name, run.Status.Deletion.Drain.Left = "r", []v1beta1.Leftover{test.left}
 		got := teardown.Collide(recordAfter("dev", run).Leftovers, stateOf(t, test.state), test.waivers, t0)
 		if (len(got) > 0) != (test.want != "") || len(got) > 0 && !strings.Contains(got[0], test.want) {
@@ -178,17 +178,18 @@ func TestLeftSince(t *testing.T) {
 // TestLeftByFailovers checks that a successful failover to the spare cluster proves nothing about
 // what the primary cluster left.
 func TestLeftByFailovers(t *testing.T) {
-	dev, spare := v1beta1.FailoverSide{Plan: "dev", Cluster: "dev"}, v1beta1.FailoverSide{Plan: "spare", Cluster: "spare"}
-	moves := func(from, to v1beta1.FailoverSide, hour int) v1beta1.RecoveryRun {
+	dev, spare := recovery.Side{Plan: "dev", Cluster: "dev"}, recovery.Side{Plan: "spare", Cluster: "spare"}
+	moves := func(from, to recovery.Side, hour int) v1beta1.RecoveryRun {
 		run, at := v1beta1.RecoveryRun{}, t0.Add(time.Duration(hour)*time.Hour)
 		run.Name, run.UID = from.Plan+"-to-"+to.Plan, types.UID(from.Plan+to.Plan)
-		run.Status.Pinned, run.Status.Failover = &v1beta1.PinnedInputs{PlanUID: "dev"}, &v1beta1.FailoverRecord{From: from, To: to}
+		run.Status.Pinned = &v1beta1.PinnedInputs{PlanUID: "dev"}
+		asFailover(&run, from, to)
 		run.Status.Previous = &v1beta1.Incarnation{Name: from.Plan}
 		run.Status.Deletion = v1beta1.DeletionRecord{RequestedAt: recovery.Micro(at), Drain: &v1beta1.DrainRecord{Left: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "x"}}}}
 		run.Status.RecoveredAt = recovery.Micro(at.Add(time.Minute))
 		return run
 	}
-	makes := func(plan v1beta1.FailoverSide, hour int, verified bool) v1beta1.RecoveryRun {
+	makes := func(plan recovery.Side, hour int, verified bool) v1beta1.RecoveryRun {
 		run := v1beta1.RecoveryRun{}
 		run.Name, run.UID, run.Spec.PlanRef.Name = "make-"+plan.Plan, types.UID("make-"+plan.Plan), plan.Plan
 		if run.Status.Pinned = pinnedFor(plan.Cluster); verified {
@@ -236,7 +237,7 @@ func TestNotHeld(t *testing.T) {
 }
 
 // deletedBy returns a teardown of a plan that left something behind.
-func deletedBy(plan v1beta1.FailoverSide, hour int) v1beta1.RecoveryRun {
+func deletedBy(plan recovery.Side, hour int) v1beta1.RecoveryRun {
 	run := v1beta1.RecoveryRun{}
 	run.Name, run.UID, run.Spec.Operation = "down", "down", tearingDown
 	run.Status.Pinned = pinnedFor(plan.Cluster)
@@ -253,8 +254,14 @@ func TestCollisionsNameThePlan(t *testing.T) {
 		"of plan a": {Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "a"}}},
 		"of plan b": takingOver(v1beta1.PhaseFence).Run,
 	} {
-		if fault := teardown.JudgeLeftovers(run.Spec.PlanRef.Name, []string{"LoadBalancer 192.0.2.1"}); !strings.HasSuffix(fault.Message, want) {
+		if fault := teardown.JudgeLeftovers(recovery.ScopeOf(run).Plan, []string{"LoadBalancer 192.0.2.1"}); !strings.HasSuffix(fault.Message, want) {
 			t.Errorf("%s, want %s", fault.Message, want)
 		}
 	}
+}
+
+func asFailover(run *v1beta1.RecoveryRun, from, to recovery.Side) {
+	run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to.Plan}}
+	run.Status.Failover = &v1beta1.FailoverRecord{FromPlan: from.Plan}
+	run.Status.Pinned.FromPlan.Cluster.Name, run.Status.Pinned.Plan.Cluster.Name = from.Cluster, to.Cluster
 }

@@ -16,7 +16,7 @@ import (
 // Involves reports whether a run works with a plan. A failover works with two.
 func Involves(run *v1beta1.RecoveryRun, plan string) bool {
 	request, f := run.Spec.Failover, run.Status.Failover
-	return run.Spec.PlanRef.Name == plan || request != nil && request.To.Name == plan || f != nil && f.From.Plan == plan
+	return run.Spec.PlanRef.Name == plan || request != nil && request.To.Name == plan || f != nil && f.FromPlan == plan
 }
 
 // LockedClusters returns the names of all clusters that the run works on, sorted, so that all runs
@@ -25,7 +25,8 @@ func LockedClusters(o recovery.Observation) []string {
 	var names []string
 	switch f := o.Run.Status.Failover; {
 	case f != nil:
-		names = []string{f.PrimaryCluster, f.From.Cluster, f.To.Cluster}
+		from, to := recovery.SidesOf(o.Run)
+		names = []string{f.PrimaryCluster, from.Cluster, to.Cluster}
 	case o.Run.Status.Pinned != nil:
 		names = []string{o.Run.Status.Pinned.Plan.Cluster.Name}
 	case o.Plan != nil:
@@ -107,8 +108,9 @@ func RecordSides(run *v1beta1.RecoveryRun, primary *v1beta1.RecoveryPlan, sides 
 	run.Status.Failover = &v1beta1.FailoverRecord{
 		PrimaryCluster: primary.Spec.Cluster.Name,
 		FromIdle:       sides.FromIdle,
-		From:           sideOf(sides.From),
-		To:             sideOf(sides.To),
+		FromPlan:       sides.From.Name,
+		FromPlanUID:    sides.From.UID,
+		ToPlanUID:      sides.To.UID,
 		ActiveEpoch:    1,
 	}
 	if s != nil {
@@ -121,10 +123,6 @@ func RecordSides(run *v1beta1.RecoveryRun, primary *v1beta1.RecoveryPlan, sides 
 	pinned.FromPlan.Failover, pinned.Plan.Failover = primary.Spec.Failover.DeepCopy(), nil
 }
 
-func sideOf(plan *v1beta1.RecoveryPlan) v1beta1.FailoverSide {
-	return v1beta1.FailoverSide{Plan: plan.Name, UID: plan.UID, Cluster: plan.Spec.Cluster.Name}
-}
-
 // RecordStarted records that the ClusterRecord has the failover, so that the old cluster may be touched.
 func RecordStarted(run *v1beta1.RecoveryRun, _ time.Time) {
 	run.Status.Failover.Fence = v1beta1.FenceStarted
@@ -133,5 +131,6 @@ func RecordStarted(run *v1beta1.RecoveryRun, _ time.Time) {
 // RecordCommitted records that the new cluster is active, and ends the phase.
 func RecordCommitted(run *v1beta1.RecoveryRun, now time.Time) {
 	f := run.Status.Failover
-	recovery.RecordAdvance(run, fmt.Sprintf("Cluster %s of plan %s is active (epoch %d)", f.To.Cluster, f.To.Plan, f.ActiveEpoch), now)
+	to := recovery.IncomingSide(run)
+	recovery.RecordAdvance(run, fmt.Sprintf("Cluster %s of plan %s is active (epoch %d)", to.Cluster, to.Plan, f.ActiveEpoch), now)
 }

@@ -56,9 +56,10 @@ func fencing(o recovery.Observation) recovery.Decision {
 			return *d
 		}
 	}
-	message := "there was nothing to fence: Cluster " + f.From.Cluster + " does not exist"
+	from := recovery.OutgoingSide(o.Run)
+	message := "there was nothing to fence: Cluster " + from.Cluster + " does not exist"
 	if f.FromIdle {
-		message = "there was nothing to fence: the failover to Cluster " + f.From.Cluster + " ended before users were sent there"
+		message = "there was nothing to fence: the failover to Cluster " + from.Cluster + " ended before users were sent there"
 	}
 	if record := recovery.FenceRecord(o.Run); record != nil {
 		message = "hook fence answered " + record.Message
@@ -75,7 +76,7 @@ func fencing(o recovery.Observation) recovery.Decision {
 // unreachable waits for the old cluster's management cluster, which has to delete the Cluster. It
 // may be lost, too, so a user is asked after SilenceTimeout.
 func unreachable(o recovery.Observation) recovery.Decision {
-	what := fmt.Sprintf("Cluster %s cannot be deleted: %s", o.Run.Status.Failover.From.Cluster, o.Cluster.Silent)
+	what := fmt.Sprintf("Cluster %s cannot be deleted: %s", recovery.OutgoingSide(o.Run).Cluster, o.Cluster.Silent)
 	if o.Now.Sub(recovery.Current(o.Run).StartedAt.Time) < recovery.SilenceTimeout {
 		return recovery.Decision{Action: recovery.Wait, Waiting: "its management cluster to answer: " + what, Again: lookElsewhere}
 	}
@@ -105,7 +106,7 @@ func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
 	slices.Sort(refused)
 	waiting := fmt.Sprintf("a decision, because Cluster %s could not be fenced: make sure that it is stopped, "+
 		"then run refloat run approve %s -n %s --unfenced --reason WHY, or refloat run cancel %s -n %s --reason WHY",
-		o.Run.Status.Failover.From.Cluster, o.Run.Name, o.Run.Namespace, o.Run.Name, o.Run.Namespace)
+		recovery.OutgoingSide(o.Run).Cluster, o.Run.Name, o.Run.Namespace, o.Run.Name, o.Run.Namespace)
 	if c := meta.FindStatusCondition(o.Run.Status.Conditions, v1beta1.ConditionFenced); c != nil {
 		waiting += " (" + c.Message + ")"
 	}

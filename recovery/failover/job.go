@@ -126,7 +126,7 @@ func (c *Caller) messageOf(ctx context.Context, run *v1beta1.RecoveryRun, call r
 }
 
 // describe returns one side of a message. inc is nil if that side has no cluster.
-func (c *Caller) describe(ctx context.Context, run *v1beta1.RecoveryRun, of v1beta1.FailoverSide, inc *v1beta1.Incarnation) messageSide {
+func (c *Caller) describe(ctx context.Context, run *v1beta1.RecoveryRun, of recovery.Side, inc *v1beta1.Incarnation) messageSide {
 	if inc == nil {
 		return messageSide{Plan: of.Plan, Cluster: of.Cluster}
 	}

@@ -41,17 +41,17 @@ func FenceAttempt(o recovery.Observation) recovery.WorkState {
 // EndRevived ends a failover whose old cluster has been alive for SilenceTimeout, because a single
 // answer proves little. It waits while a hook is being called, which may stop the cluster.
 func EndRevived(o recovery.Observation) *recovery.Decision {
-	f, hook := o.Run.Status.Failover, FenceAttempt(o)
+	from, hook := recovery.OutgoingSide(o.Run), FenceAttempt(o)
 	if o.Revived.Why == "" || !MayRevive(o.Run) || hook == recovery.WorkRunning || hook == recovery.WorkReady {
 		return nil
 	}
 	if since := o.Revived.Since; since.IsZero() || o.Now.Before(since.Add(recovery.SilenceTimeout)) {
-		waiting := fmt.Sprintf("Cluster %s to prove that it is alive again; it is not fenced meanwhile: %s", f.From.Cluster, o.Revived.Why)
+		waiting := fmt.Sprintf("Cluster %s to prove that it is alive again; it is not fenced meanwhile: %s", from.Cluster, o.Revived.Why)
 		return &recovery.Decision{Action: recovery.Wait, Reason: v1beta1.ReasonMayBeAlive, Waiting: waiting, Again: 5 * recovery.LookAgain}
 	}
 	return new(recovery.Failedf(o, v1beta1.ReasonLivesAgain,
 		"Cluster %s could not be fenced and is alive again: %s; it was not deleted. %s",
-		f.From.Cluster, o.Revived.Why, recovery.LeftOpen(o.Run)))
+		from.Cluster, o.Revived.Why, recovery.LeftOpen(o.Run)))
 }
 
 // SeenAlive returns why the policy that requested a run sees its cluster alive again; empty if it

@@ -233,7 +233,7 @@ func Active(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) (*
 func (r *Records) Unfinished(ctx context.Context, run *v1beta1.RecoveryRun) (v1beta1.PendingFailover, error) {
 	record, err := r.ClusterRecord(ctx, run.Namespace, run.Status.Failover.PrimaryCluster)
 	s := record.Active
-	if err != nil || s == nil || s.Pending.Cluster != run.Status.Failover.To.Cluster {
+	if err != nil || s == nil || s.Pending.Cluster != recovery.IncomingSide(run).Cluster {
 		return v1beta1.PendingFailover{}, err
 	}
 	return s.Pending, nil

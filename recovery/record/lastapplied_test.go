@@ -15,10 +15,13 @@ func TestAppliedTo(t *testing.T) {
 	run := func(system types.UID, failover *v1beta1.FailoverRecord) *v1beta1.RecoveryRun {
 		r := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}}}
 		r.Status.Pinned, r.Status.Failover = &v1beta1.PinnedInputs{}, failover
+		if failover != nil {
+			r.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}}
+		}
 		r.Status.Target = &v1beta1.Incarnation{UID: "one", KubeSystemUID: system}
 		return r
 	}
-	toOther := &v1beta1.FailoverRecord{To: v1beta1.FailoverSide{Plan: "other"}}
+	toOther := &v1beta1.FailoverRecord{}
 	for name, test := range map[string]struct {
 		run     *v1beta1.RecoveryRun
 		plan    string

@@ -27,6 +27,7 @@ func (r *Records) transition(ctx context.Context, o recovery.Observation, change
 // cluster is touched.
 func (r *Records) Begin(ctx context.Context, o recovery.Observation) error {
 	run, f := o.Run, o.Run.Status.Failover
+	from, to := recovery.SidesOf(run)
 	epoch := f.ActiveEpoch
 	err := r.transition(ctx, o, func(s *v1beta1.ActiveRole) error {
 		if s.Pending.Run.UID == run.UID {
@@ -39,13 +40,13 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) error {
 		}
 		// However often the same failover is begun, undoing it must not touch a cluster that all its runs left alone.
 		stage := v1beta1.StageTouched
-		if s.Pending.Plan == "" || s.Pending.Cluster == f.To.Cluster && s.Pending.Stage == v1beta1.StageUntouched {
+		if s.Pending.Plan == "" || s.Pending.Cluster == to.Cluster && s.Pending.Stage == v1beta1.StageUntouched {
 			stage = v1beta1.StageBegun
 		}
-		s.Plan, s.Cluster, s.Epoch = f.From.Plan, f.From.Cluster, epoch
+		s.Plan, s.Cluster, s.Epoch = from.Plan, from.Cluster, epoch
 		s.Pending = v1beta1.PendingFailover{
-			Plan:          f.To.Plan,
-			Cluster:       f.To.Cluster,
+			Plan:          to.Plan,
+			Cluster:       to.Cluster,
 			Run:           v1beta1.RunIdentity{Name: run.Name, UID: run.UID},
 			StartedAt:     *run.Status.StartedAt,
 			ClusterDigest: run.Status.Pinned.ClusterDigest,
@@ -85,7 +86,7 @@ func (r *Records) markActive(ctx context.Context, run *v1beta1.RecoveryRun, inc 
 
 // Commit ends the transition with the new cluster active, and copies that to the plan's status.
 func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
-	run, to, epoch := o.Run, o.Run.Status.Failover.To, o.Run.Status.Failover.ActiveEpoch
+	run, to, epoch := o.Run, recovery.IncomingSide(o.Run), o.Run.Status.Failover.ActiveEpoch
 	active := v1beta1.ActiveStatus{Plan: to.Plan, Cluster: to.Cluster, Epoch: epoch, Run: run.Name}
 	if err := r.markActive(ctx, run, run.Status.Target, epoch, true); err != nil {
 		return err

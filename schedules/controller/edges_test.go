@@ -195,7 +195,6 @@ func TestGoodAfterAFailover(t *testing.T) {
 	})
 	ended("over", v1beta1.OperationFailover, "13:00", func(r *v1beta1.RecoveryRun) {
 		r.Spec.PlanRef.Name, r.Spec.Failover = "primary", &v1beta1.FailoverRequest{To: *s.Spec.PlanRef}
-		r.Status.Failover = &v1beta1.FailoverRecord{From: v1beta1.FailoverSide{Plan: "primary"}, To: v1beta1.FailoverSide{Plan: s.Spec.PlanRef.Name}}
 	})
 	w.at("1 8:00", s)
 	w.runs(2)

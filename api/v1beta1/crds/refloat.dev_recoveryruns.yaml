@@ -809,27 +809,6 @@ spec:
                     - Nothing
                     - Unfenced
                     type: string
-                  from:
-                    description: From is the plan whose cluster was active when the
-                      run started.
-                    properties:
-                      cluster:
-                        description: Cluster is the name of the plan's Cluster.
-                        maxLength: 63
-                        type: string
-                      plan:
-                        description: Plan is the name of the plan, in the namespace
-                          of the run.
-                        maxLength: 253
-                        type: string
-                      uid:
-                        description: UID of the plan.
-                        type: string
-                    required:
-                    - cluster
-                    - plan
-                    - uid
-                    type: object
                   fromAlive:
                     description: FromAlive is true if the API server of the old cluster
                       answered in the preflight. Holds then protect it.
@@ -841,13 +820,21 @@ spec:
                     type: string
                   fromIdle:
                     description: |-
-                      FromIdle is true if the failover that this run reverts ended before it sent users to From or
-                      created anything there. Then this run does not change From.
+                      FromIdle is true if the failover that this run reverts ended before it sent users to the old cluster or
+                      created anything there. Then this run does not change that cluster.
                     type: boolean
                   fromManagementUID:
                     description: |-
                       FromManagementUID is the UID of the kube-system namespace of that plan's management cluster. It is
                       empty if the plan names none, or if that cluster did not answer in the preflight.
+                    type: string
+                  fromPlan:
+                    description: FromPlan names the plan whose cluster was active
+                      when the run started. Its spec is in pinned.fromPlan.
+                    maxLength: 253
+                    type: string
+                  fromPlanUID:
+                    description: FromPlanUID is the UID of that plan.
                     type: string
                   primaryCluster:
                     description: PrimaryCluster is the name of the Cluster of the
@@ -858,26 +845,10 @@ spec:
                     description: Standby is true if the cluster that takes over existed
                       and was verified.
                     type: boolean
-                  to:
-                    description: To is the plan whose cluster takes over.
-                    properties:
-                      cluster:
-                        description: Cluster is the name of the plan's Cluster.
-                        maxLength: 63
-                        type: string
-                      plan:
-                        description: Plan is the name of the plan, in the namespace
-                          of the run.
-                        maxLength: 253
-                        type: string
-                      uid:
-                        description: UID of the plan.
-                        type: string
-                    required:
-                    - cluster
-                    - plan
-                    - uid
-                    type: object
+                  toPlanUID:
+                    description: ToPlanUID is the UID of the plan in spec.failover.to.
+                      Its spec is in pinned.plan.
+                    type: string
                   waiverDigest:
                     description: |-
                       WaiverDigest is set if the fence did not succeed. A RunApproval with this digest lets the run continue, and the
@@ -886,9 +857,10 @@ spec:
                     type: string
                 required:
                 - activeEpoch
-                - from
+                - fromPlan
+                - fromPlanUID
                 - primaryCluster
-                - to
+                - toPlanUID
                 type: object
               failure:
                 description: |-

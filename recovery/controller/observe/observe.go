@@ -144,16 +144,12 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 // cluster counts while that cluster can still be kept, and if the standby trusts the same repository. Before a
 // deletion and at the end, which has no phase, it reads the record. Otherwise it does so only if the cached plan has a mark.
 func (r *Observer) marked(ctx context.Context, run *v1beta1.RecoveryRun, phase v1beta1.Phase) (string, error) {
-	type pinned struct {
-		v1beta1.FailoverSide
-		since time.Time
-	}
-	sides := []pinned{{recovery.IncomingSide(run), recovery.CompromisedSince(run)}}
+	sides := []recovery.Side{recovery.IncomingSide(run)}
 	p, from := run.Status.Previous, recovery.OutgoingPlan(run)
 	whole := p != nil && !recovery.DeletionRequested(run) && recovery.IntentOf(run).Deletes()
 	trustsSame := !recovery.AfterAttack(run) && engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL)
 	if run.Status.Failover != nil && (whole || trustsSame) {
-		sides = append(sides, pinned{recovery.OutgoingSide(run), recovery.OutgoingCompromisedSince(run)})
+		sides = append(sides, recovery.OutgoingSide(run))
 	}
 	uncached := phase == "" || whole && recovery.Deletes(phase)
 	for _, side := range sides {
@@ -161,14 +157,14 @@ func (r *Observer) marked(ctx context.Context, run *v1beta1.RecoveryRun, phase v
 		if err := r.Client.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: side.Plan}, plan); client.IgnoreNotFound(err) != nil {
 			return "", fmt.Errorf("read plan %s: %w", side.Plan, err)
 		}
-		if !uncached && !recovery.MarkedLater(plan.Status.Compromise, side.since) {
+		if !uncached && !recovery.MarkedLater(plan.Status.Compromise, side.CompromisedSince) {
 			continue
 		}
 		record, err := r.ClusterRecord(ctx, run.Namespace, side.Cluster)
 		if err != nil {
 			return "", err
 		}
-		if recovery.MarkedLater(record.Compromise, side.since) {
+		if recovery.MarkedLater(record.Compromise, side.CompromisedSince) {
 			return side.Plan, nil
 		}
 	}

@@ -3,7 +3,6 @@ package why
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -26,8 +25,8 @@ func (by adviser) takeover(run *v1beta1.RecoveryRun) string {
 
 // undo returns the command that makes the previously active cluster active again.
 func (by adviser) undo(run *v1beta1.RecoveryRun) string {
-	if f := run.Status.Failover; f != nil && f.From.Plan != run.Spec.PlanRef.Name {
-		return by.refloat("failover", run.Spec.PlanRef.Name, "--to", f.From.Plan)
+	if f := run.Status.Failover; f != nil && f.FromPlan != run.Spec.PlanRef.Name {
+		return by.refloat("failover", run.Spec.PlanRef.Name, "--to", f.FromPlan)
 	}
 	return by.refloat("failover back", run.Spec.PlanRef.Name)
 }
@@ -78,27 +77,28 @@ func (by adviser) ofTakeover(run *v1beta1.RecoveryRun) []string {
 
 // afterTakeover describes what a failed failover leaves behind.
 func afterTakeover(run *v1beta1.RecoveryRun) string {
-	f, drain := run.Status.Failover, recovery.PreviousDrain(run)
+	from, to := recovery.SidesOf(run)
+	drain := recovery.PreviousDrain(run)
 	if !recovery.FenceBegan(run) {
 		return "; nothing was fenced"
 	}
-	var left []string
+	var left string
 	switch {
 	case recovery.DeletionRequested(run) && meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced):
-		left = append(left, fmt.Sprintf("Cluster %s of plan %s is deleted", f.From.Cluster, f.From.Plan))
+		left = fmt.Sprintf("Cluster %s of plan %s is deleted", from.Cluster, from.Plan)
 	case drain != nil && drain.ResumedAt != nil:
-		left = append(left, fmt.Sprintf("Cluster %s of plan %s was drained but not deleted: %s", f.From.Cluster, f.From.Plan, drain.Message))
+		left = fmt.Sprintf("Cluster %s of plan %s was drained but not deleted: %s", from.Cluster, from.Plan, drain.Message)
 	case recovery.DeletionRequested(run):
-		left = append(left, fmt.Sprintf("the deletion of Cluster %s was already requested", f.From.Cluster))
+		left = fmt.Sprintf("the deletion of Cluster %s was already requested", from.Cluster)
 	case meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced):
-		left = append(left, fmt.Sprintf("Cluster %s of plan %s is fenced", f.From.Cluster, f.From.Plan))
+		left = fmt.Sprintf("Cluster %s of plan %s is fenced", from.Cluster, from.Plan)
 	default:
-		left = append(left, fmt.Sprintf("Cluster %s of plan %s may or may not be fenced", f.From.Cluster, f.From.Plan))
+		left = fmt.Sprintf("Cluster %s of plan %s may or may not be fenced", from.Cluster, from.Plan)
 	}
 	if t := run.Status.Target; t != nil && t.UID != "" {
-		left = append(left, fmt.Sprintf("Cluster %s of plan %s exists but is not active", f.To.Cluster, f.To.Plan))
+		left += fmt.Sprintf("; Cluster %s of plan %s exists but is not active", to.Cluster, to.Plan)
 	}
-	return "; " + strings.Join(left, "; ")
+	return "; " + left
 }
 
 // duringTakeover returns advice for a failover that is waiting; nil for other runs.

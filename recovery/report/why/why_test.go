@@ -98,9 +98,8 @@ func loses(run *v1beta1.RecoveryRun, preview *loss.Preview) *v1beta1.RecoveryRun
 func takesOver(phase v1beta1.Phase, change func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
 	run := in(v1beta1.OperationFailover, phase)
 	run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}}
-	run.Status.Failover = &v1beta1.FailoverRecord{
-		From: v1beta1.FailoverSide{Plan: "dev", Cluster: "dev"}, To: v1beta1.FailoverSide{Plan: "other", Cluster: "spare"}, ActiveEpoch: 1, Fence: v1beta1.FenceStarted,
-	}
+	run.Status.Failover = &v1beta1.FailoverRecord{FromPlan: "dev", ActiveEpoch: 1, Fence: v1beta1.FenceStarted}
+	run.Status.Pinned.FromPlan.Cluster.Name, run.Status.Pinned.Plan.Cluster.Name = "dev", "spare"
 	if change != nil {
 		change(run)
 	}
@@ -321,9 +320,8 @@ func TestCommandsNameTheNamespace(t *testing.T) {
 func TestLossAdviceNamesThePlanOfTheDeletedCluster(t *testing.T) {
 	for reason, preview := range map[string]*loss.Preview{"WouldLose": lost, "LossUnknown": nil} {
 		run := loses(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) {
-			run.Spec.Operation, run.Spec.Failover = v1beta1.OperationFailback, nil
-			f := run.Status.Failover
-			f.From, f.To, f.Fence = f.To, f.From, ""
+			run.Spec.Operation, run.Spec.Failover.To.Name = v1beta1.OperationFailback, "dev"
+			run.Status.Failover = &v1beta1.FailoverRecord{FromPlan: "other"}
 		}), preview)
 		do := strings.Join(why.Explain(run, t0, "fleet").Do, "\n")
 		if !strings.Contains(do, "refloat loss other -n fleet") || strings.Contains(do, "loss dev") || strings.Contains(do, "adopt dev") || !strings.Contains(do, "refloat failover back dev") {
