@@ -66,7 +66,9 @@ func (f *fleet) plan(name, tier string, up bool, took, ago time.Duration) *v1bet
 	}
 	if up {
 		cluster := add(f, name, &clusterv1.Cluster{Spec: clusterv1.ClusterSpec{Paused: new(false)}})
-		cluster.Spec.InfrastructureRef.Kind = "AWSCluster"
+		cluster.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{
+			APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "AWSCluster", Name: name,
+		}
 		cluster.Status.ControlPlane = &clusterv1.ClusterControlPlaneStatus{Versions: []clusterv1.StatusVersion{{Version: "v1.36.3"}}}
 		cluster.Status.Conditions = condition(clusterv1.ClusterAvailableCondition, metav1.ConditionTrue)
 	}
