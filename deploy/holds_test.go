@@ -61,12 +61,12 @@ func (u *users) hubs() {
 		Source: v1beta1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1beta1.ClusterTemplate{Name: "hubbed", Path: "capi"},
 		State: []v1beta1.StatePath{{Path: "state"}},
 	}}
-	u.must(json.Unmarshal([]byte(`[{"name":"a","kubeConfig":{"secretRef":{"name":"hub"}},"type":"ArgoCD","namespace":"argocd","objectName":"a"}]`), &plan.Spec.Hubs))
+	u.must(json.Unmarshal([]byte(`[{"name":"a","secretRef":{"name":"hub"},"type":"ArgoCD","namespace":"argocd","objectName":"a"}]`), &plan.Spec.Hubs))
 	const refused = "adam cannot add or change a hub"
 	u.tries("adam", plan, refused)
 	u.must(u.as("").Create(u.t.Context(), plan))
 	for patch, want := range map[string]string{
-		`[{"op":"replace","path":"/spec/hubs/0/kubeConfig/secretRef/name","value":"mine"}]`: refused,
+		`[{"op":"replace","path":"/spec/hubs/0/secretRef/name","value":"mine"}]`:            refused,
 		`[{"op":"replace","path":"/spec/cluster/path","value":"other"}]`:                    "",
 		`[{"op":"add","path":"/spec/access","value":[{"group":"a","clusterRole":"view"}]}]`: "adam cannot add or change an entry in spec.access",
 		`[{"op":"remove","path":"/spec/hubs"}]`:                                             "",

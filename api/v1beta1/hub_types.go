@@ -13,7 +13,7 @@ type HubType string
 // Hub is a system that manages the cluster from outside.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.hook) == (self.type == 'Hook')",message="the type Hook requires hook, and no other type uses it"
-// +kubebuilder:validation:XValidation:rule="has(self.kubeConfig) != (self.type == 'Hook')",message="kubeConfig is required, also if the hub is the management cluster; the type Hook does not use it"
+// +kubebuilder:validation:XValidation:rule="has(self.secretRef) != (self.type == 'Hook')",message="secretRef with a kubeconfig is required, also if the hub is the management cluster; the type Hook does not use it"
 // +kubebuilder:validation:XValidation:rule="!(self.type in ['ArgoCD', 'Flux']) || has(self.__namespace__) && has(self.objectName)",message="the types ArgoCD and Flux require namespace and objectName"
 // +kubebuilder:validation:XValidation:rule="!(self.type in ['ArgoCD', 'Flux', 'Hook']) || !has(self.labels) && !has(self.__import__)",message="the types ArgoCD, Flux and Hook use neither labels nor import"
 // +kubebuilder:validation:XValidation:rule="!has(self.announce) || !self.announce || has(self.hook)",message="announce requires a hook"
@@ -28,10 +28,11 @@ type Hub struct {
 	//
 	// +required
 	Type HubType `json:"type"`
-	// KubeConfig is the access to the hub. Refloat never uses its own rights there.
+	// SecretRef names a Secret with the kubeconfig of the hub in the key value. Refloat never uses its own rights there.
+	// The kubeconfig must include the CA of the API server, and use no exec plugin, no files and no proxy.
 	//
 	// +optional
-	KubeConfig *KubeConfigReference `json:"kubeConfig,omitempty"`
+	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
 	// ObjectName names the object that stands for the cluster on the hub. For ArgoCD it is the cluster Secret, and for
 	// Flux the Secret that spec.kubeConfig.secretRef of Kustomizations and HelmReleases names. Both must exist. For OCM it
 	// is the ManagedCluster, by default with the name of the cluster. An object that exists must have the annotation

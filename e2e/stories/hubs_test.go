@@ -23,9 +23,9 @@ const spoke = "spoke"
 
 // hubsOfSpoke is a part of a plan. It takes the timeout for Argo CD and the URL of the hook.
 const hubsOfSpoke = `  hubs:
-    - {name: argo, kubeConfig: {secretRef: {name: spoke-hub}}, type: ArgoCD, namespace: spoke, objectName: argo, timeout: %s}
-    - {name: flux, kubeConfig: {secretRef: {name: spoke-hub}}, type: Flux, namespace: spoke, objectName: flux}
-    - {name: acm, kubeConfig: {secretRef: {name: spoke-hub}}, type: OCM, labels: {tier: dev, cluster.open-cluster-management.io/clusterset: europe}}
+    - {name: argo, secretRef: {name: spoke-hub}, type: ArgoCD, namespace: spoke, objectName: argo, timeout: %s}
+    - {name: flux, secretRef: {name: spoke-hub}, type: Flux, namespace: spoke, objectName: flux}
+    - {name: acm, secretRef: {name: spoke-hub}, type: OCM, labels: {tier: dev, cluster.open-cluster-management.io/clusterset: europe}}
     - {name: inventory, type: Hook, hook: {url: "%s"}}
 `
 

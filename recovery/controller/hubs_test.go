@@ -22,7 +22,7 @@ var (
 	// brokenHub has no kubeconfig Secret.
 	brokenHub = v1beta1.Hub{
 		Name: "argo", Type: "ArgoCD", Namespace: "argocd", ObjectName: "dev", Timeout: hookHub.Timeout,
-		KubeConfig: &v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "missing"}},
+		SecretRef: &v1beta1.LocalSecretReference{Name: "missing"},
 	}
 )
 

@@ -72,7 +72,7 @@ func open(r Request) (*session, error) {
 	}
 	s, err := connect(r)
 	if err != nil {
-		return nil, refused("Secret %s (spec.hubs): %v", r.Hub.KubeConfig.SecretRef.Name, err)
+		return nil, refused("Secret %s (spec.hubs): %v", r.Hub.SecretRef.Name, err)
 	}
 	s.kind = k
 	return s, nil

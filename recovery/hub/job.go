@@ -99,10 +99,10 @@ func (c Caller) Check(ctx context.Context, scope recovery.Scope, r Request) (che
 // kubeconfig reads the kubeconfig of a hub. With the rights of the controller, a plan could change the
 // registrations of other teams.
 func (c Caller) kubeconfig(ctx context.Context, scope recovery.Scope, hub v1beta1.Hub) ([]byte, error) {
-	if hub.KubeConfig == nil {
-		return nil, refused("kubeConfig is required")
+	if hub.SecretRef == nil {
+		return nil, refused("secretRef is required")
 	}
-	name := hub.KubeConfig.SecretRef.Name
+	name := hub.SecretRef.Name
 	secret, err := c.Hooks.Secret(ctx, scope, name, field)
 	if err != nil {
 		return nil, err

@@ -59,7 +59,7 @@ spec: {group: ` + group + `, scope: Namespaced, names: {kind: ` + kind + `, plur
 func request(t *testing.T, hub v1beta1.Hub) Request {
 	kubeconfig, err := testenv.Kubeconfig(plane.Config)
 	must(t, err)
-	hub.KubeConfig = &v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "hub"}}
+	hub.SecretRef = &v1beta1.LocalSecretReference{Name: "hub"}
 	return Request{
 		Hub: hub, Kubeconfig: kubeconfig, Plan: "fleet/dev", Cluster: "dev", UID: "first",
 		Guard:    func(context.Context) error { return nil },

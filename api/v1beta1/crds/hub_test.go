@@ -11,7 +11,7 @@ func TestHubRules(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const access, argo, hook = "kubeConfig: {secretRef: {name: hub}}, ", "type: ArgoCD, namespace: argocd, objectName: dev, ", "type: Hook, hook: {url: 'https://example.com'}, "
+	const access, argo, hook = "secretRef: {name: hub}, ", "type: ArgoCD, namespace: argocd, objectName: dev, ", "type: Hook, hook: {url: 'https://example.com'}, "
 	for hub, valid := range map[string]bool{
 		access + argo: true, access + "type: OCM, ": true, hook: true,
 		argo: false, access: false, access + hook: false, access + argo + "import: None, ": false, access + "type: Flux, ": false,

@@ -897,27 +897,6 @@ spec:
                       - Auto
                       - None
                       type: string
-                    kubeConfig:
-                      description: KubeConfig is the access to the hub. Refloat never
-                        uses its own rights there.
-                      properties:
-                        secretRef:
-                          description: |-
-                            SecretRef names a Secret in the namespace of the plan, with the kubeconfig in the key value, as
-                            in Cluster API. The kubeconfig must be self-contained: it includes the CA of the API server,
-                            and uses no exec plugin, no files and no proxy.
-                          properties:
-                            name:
-                              description: Name of the Secret.
-                              maxLength: 253
-                              minLength: 1
-                              type: string
-                          required:
-                          - name
-                          type: object
-                      required:
-                      - secretRef
-                      type: object
                     labels:
                       additionalProperties:
                         type: string
@@ -945,6 +924,19 @@ spec:
                       maxLength: 253
                       pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                       type: string
+                    secretRef:
+                      description: |-
+                        SecretRef names a Secret with the kubeconfig of the hub in the key value. Refloat never uses its own rights there.
+                        The kubeconfig must include the CA of the API server, and use no exec plugin, no files and no proxy.
+                      properties:
+                        name:
+                          description: Name of the Secret.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
                     timeout:
                       description: |-
                         Timeout is how long a run tries to register the cluster. Then it continues with a warning.
@@ -970,9 +962,9 @@ spec:
                   x-kubernetes-validations:
                   - message: the type Hook requires hook, and no other type uses it
                     rule: has(self.hook) == (self.type == 'Hook')
-                  - message: kubeConfig is required, also if the hub is the management
-                      cluster; the type Hook does not use it
-                    rule: has(self.kubeConfig) != (self.type == 'Hook')
+                  - message: secretRef with a kubeconfig is required, also if the
+                      hub is the management cluster; the type Hook does not use it
+                    rule: has(self.secretRef) != (self.type == 'Hook')
                   - message: the types ArgoCD and Flux require namespace and objectName
                     rule: '!(self.type in [''ArgoCD'', ''Flux'']) || has(self.__namespace__)
                       && has(self.objectName)'

@@ -44,11 +44,6 @@ func (a *Access) Observe(ctx context.Context, scope recovery.Scope, cluster stri
 	return clusters, obs, err
 }
 
-// ManagementOf returns access to the current management cluster of a plan's cluster.
-func (a *Access) ManagementOf(ctx context.Context, plan *v1beta1.RecoveryPlan) (*capi.Clusters, error) {
-	return a.ClustersOf(ctx, recovery.PlanScope(plan), plan.Spec.Cluster.Name)
-}
-
 // ObservePlan is like Observe, for the cluster of a plan.
 func (a *Access) ObservePlan(ctx context.Context, plan *v1beta1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
 	return a.Observe(ctx, recovery.PlanScope(plan), plan.Spec.Cluster.Name)

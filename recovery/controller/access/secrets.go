@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -165,7 +166,7 @@ func (a *Access) SecretsOfPlan(ctx context.Context, scope recovery.Scope) (secre
 	return secrets, nil
 }
 
-// secretRefs returns the names in all fields secretRef below a value.
+// secretRefs returns the names in all fields below a value that are called secretRef, or end in SecretRef.
 func secretRefs(value any) (names []string) {
 	switch v := value.(type) {
 	case []any:
@@ -173,12 +174,10 @@ func secretRefs(value any) (names []string) {
 			names = append(names, secretRefs(element)...)
 		}
 	case map[string]any:
-		for _, field := range []string{"secretRef", "drillSecretRef"} {
-			if name := nested.String(v, field, "name"); name != "" {
+		for key, field := range v {
+			if name := nested.String(v, key, "name"); name != "" && strings.HasSuffix(strings.ToLower(key), "secretref") {
 				names = append(names, name)
 			}
-		}
-		for _, field := range v {
 			names = append(names, secretRefs(field)...)
 		}
 	}
