@@ -427,12 +427,14 @@ type PendingFailover struct {
 
 // FailoverStage says what an unfinished failover did to the cluster that takes over.
 //
-// +kubebuilder:validation:Enum=Begun;Untouched;Touched;CommitFailed
+// +kubebuilder:validation:Enum=Begun;Unknown;Untouched;Touched;CommitFailed
 type FailoverStage string
 
 const (
 	// StageBegun means that earlier runs left the cluster alone, and the last one has not recorded its end.
 	StageBegun FailoverStage = "Begun"
+	// StageUnknown means that an earlier run never recorded its end.
+	StageUnknown FailoverStage = "Unknown"
 	// StageUntouched means that all runs left the cluster alone.
 	StageUntouched FailoverStage = "Untouched"
 	// StageTouched means that a run may have created the cluster or sent users to it.

@@ -16,6 +16,7 @@ type HubType string
 // +kubebuilder:validation:XValidation:rule="has(self.secretRef) != (self.type == 'Hook')",message="secretRef with a kubeconfig is required, also if the hub is the management cluster; the type Hook does not use it"
 // +kubebuilder:validation:XValidation:rule="!(self.type in ['ArgoCD', 'Flux']) || has(self.__namespace__) && has(self.objectName)",message="the types ArgoCD and Flux require namespace and objectName"
 // +kubebuilder:validation:XValidation:rule="!(self.type in ['ArgoCD', 'Flux', 'Hook']) || !has(self.labels) && !has(self.__import__)",message="the types ArgoCD, Flux and Hook use neither labels nor import"
+// +kubebuilder:validation:XValidation:rule="self.type != 'OCM' || !has(self.objectName) || size(self.objectName) <= 63 && !self.objectName.contains('.')",message="for the type OCM, objectName is also a namespace, so it has at most 63 characters and no dot"
 // +kubebuilder:validation:XValidation:rule="!has(self.announce) || !self.announce || has(self.hook)",message="announce requires a hook"
 type Hub struct {
 	// Name of the hub, for status and reports.

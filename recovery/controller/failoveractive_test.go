@@ -191,3 +191,28 @@ func TestStandbyIsVerifiedWithItsInventory(t *testing.T) {
 		t.Error("the preflight verified the standby without its inventory")
 	}
 }
+
+func TestBlindUndoIsRefused(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	w.requestFor("other", "standby", v1beta1.OperationRebuild)
+	w.succeeds("standby")
+	undo := func(name string, stage v1beta1.FailoverStage) {
+		w.must(w.r.ChangeClusterRecord(t.Context(), namespace, "dev", func(spec *v1beta1.ClusterRecordSpec) error {
+			spec.Active = &v1beta1.ActiveRole{
+				ActiveStatus: v1beta1.ActiveStatus{Plan: "plan", Cluster: "dev", Epoch: 1},
+				Pending:      v1beta1.PendingFailover{Plan: "other", Cluster: "spare", Stage: stage},
+			}
+			return nil
+		}))
+		w.requestRun(name, v1beta1.OperationFailback)
+	}
+	undo("blind", v1beta1.StageBegun)
+	w.failsWith("blind", v1beta1.ReasonActiveUnknown, "kubectl edit clusterrecord dev")
+	undo("told", v1beta1.StageUntouched)
+	w.succeeds("told")
+	if len(w.deletes) > 0 {
+		t.Errorf("deleted %v", w.deletes)
+	}
+}

@@ -378,3 +378,12 @@ func role(active, pending string) *v1beta1.ActiveRole {
 		Pending:      v1beta1.PendingFailover{Plan: pending, Cluster: pending},
 	}
 }
+
+func TestAwaitedRunLooksAgainSoon(t *testing.T) {
+	o := takingOver(v1beta1.PhaseFence)
+	o.Run.Status.FinishedAt = recovery.Micro(o.Now.Add(-50 * time.Minute))
+	o.PlanInformed, o.ResultAwaited, o.Lock = true, true, recovery.Lock{}
+	if d := whenFinished(o); d.Again != time.Minute {
+		t.Errorf("the decision is %+v", d)
+	}
+}

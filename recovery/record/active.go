@@ -124,6 +124,9 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 	if o.Sides.FromName, o.Sides.Fault = Outgoing(o.Plan.Name, record, to); o.Sides.Fault != nil {
 		return nil
 	}
+	if holder := o.Record.Holder; holder != nil && holder.UID == run.UID { // until then, the other run may still record its end
+		o.Sides.Fault = blindUndo(o.Plan, record, o.Sides.FromName)
+	}
 	o.Sides.FromIdle = Idle(record, o.Sides.FromName)
 	if o.Sides.From, err = r.PlanNamed(ctx, run.Namespace, o.Sides.FromName); err != nil {
 		return err

@@ -109,6 +109,35 @@ func Idle(s *v1beta1.ActiveRole, from string) bool {
 	return s != nil && s.Pending.Plan == from && s.Pending.Stage == v1beta1.StageUntouched
 }
 
+// firstStage returns the stage in which a failover to a cluster begins. However often the same one is begun, undoing it
+// must not touch a cluster that all its runs left alone.
+func firstStage(before v1beta1.PendingFailover, cluster string) v1beta1.FailoverStage {
+	switch same := before.Cluster == cluster; {
+	case before.Plan == "", same && before.Stage == v1beta1.StageUntouched:
+		return v1beta1.StageBegun
+	case same && endUnknown(before):
+		return v1beta1.StageUnknown
+	}
+	return v1beta1.StageTouched
+}
+
+func endUnknown(pending v1beta1.PendingFailover) bool {
+	return pending.Stage == v1beta1.StageBegun || pending.Stage == v1beta1.StageUnknown
+}
+
+// blindUndo refuses to undo a failover without a recorded end. A fence could delete an unchanged standby, and without
+// one, two clusters could serve users.
+func blindUndo(primary *v1beta1.RecoveryPlan, s *v1beta1.ActiveRole, from string) *recovery.Fault {
+	if s == nil || s.Pending.Plan != from || !endUnknown(s.Pending) {
+		return nil
+	}
+	return recovery.Faultf(v1beta1.ReasonActiveUnknown,
+		"it is unknown whether the unfinished failover created cluster %s or sent users to it, probably because a backup was restored; "+
+			"nothing was done. Set spec.active.pending.stage to Touched if it did, so that the cluster is fenced, or else to Untouched: "+
+			"kubectl edit clusterrecord %s -n %s",
+		s.Pending.Cluster, primary.Spec.Cluster.Name, primary.Namespace)
+}
+
 // Bound returns why a cluster cannot take part in a failover: it is active, or about to be, for another
 // primary cluster, whose users a fence would cut off. records are those of the other primaries.
 func Bound(cluster string, records map[string]*v1beta1.ActiveRole) *recovery.Fault {

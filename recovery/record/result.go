@@ -21,8 +21,8 @@ func AddResult(record *v1beta1.ClusterRecordSpec, cluster string, run *v1beta1.R
 	if run.Status.Pinned == nil {
 		return
 	}
-	if s := record.Active; s != nil && s.Pending.Run.UID == run.UID && run.Status.Failure != nil {
-		addFailedFailover(&s.Pending, run)
+	if s := record.Active; s != nil && s.Pending.Run.UID == run.UID {
+		addPending(&s.Pending, run)
 	}
 	holds := record.Holder != nil && record.Holder.UID == run.UID
 	if cluster == recovery.OutgoingSide(run).Cluster {
@@ -44,19 +44,23 @@ func AddResult(record *v1beta1.ClusterRecordSpec, cluster string, run *v1beta1.R
 	}
 }
 
-// addFailedFailover records what the next run needs to complete or undo the failover of a failed one.
-func addFailedFailover(pending *v1beta1.PendingFailover, run *v1beta1.RecoveryRun) {
+// addPending records what the next run needs to complete or undo a failover. A run that has not failed is from a backup,
+// or still works, so it may get further.
+func addPending(pending *v1beta1.PendingFailover, run *v1beta1.RecoveryRun) {
 	entered := func(phase v1beta1.Phase) bool { return recovery.Entered(run, phase) != nil }
 	switch {
 	case recovery.FallbackCause(run) != "":
 		pending.Stage = v1beta1.StageCommitFailed
 	case entered(v1beta1.PhaseProvision), entered(v1beta1.PhaseSwitch), entered(v1beta1.PhaseCommit):
 		pending.Stage = v1beta1.StageTouched
-	case pending.Stage == v1beta1.StageBegun:
+	case pending.Stage == v1beta1.StageBegun && run.Status.Failure != nil:
 		pending.Stage = v1beta1.StageUntouched
 	}
 	if target := run.Status.Target; target != nil {
 		pending.ClusterUID = target.UID
+	}
+	if run.Status.Failure == nil {
+		return
 	}
 	switch f := run.Status.Failure; f.Reason {
 	case v1beta1.ReasonIdentityChanged, v1beta1.ReasonClusterDeleted, v1beta1.ReasonManagementCluster:

@@ -38,11 +38,6 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) error {
 				"the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run",
 				run.Spec.PlanRef.Name, s.Epoch, epoch-1)
 		}
-		// However often the same failover is begun, undoing it must not touch a cluster that all its runs left alone.
-		stage := v1beta1.StageTouched
-		if s.Pending.Plan == "" || s.Pending.Cluster == to.Cluster && s.Pending.Stage == v1beta1.StageUntouched {
-			stage = v1beta1.StageBegun
-		}
 		s.Plan, s.Cluster, s.Epoch = from.Plan, from.Cluster, epoch
 		s.Pending = v1beta1.PendingFailover{
 			Plan:          to.Plan,
@@ -50,7 +45,7 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) error {
 			Run:           v1beta1.RunIdentity{Name: run.Name, UID: run.UID},
 			StartedAt:     *run.Status.StartedAt,
 			ClusterDigest: run.Status.Pinned.ClusterDigest,
-			Stage:         stage,
+			Stage:         firstStage(s.Pending, to.Cluster),
 		}
 		if first := run.Status.Retried; first != nil {
 			s.Pending.StartedAt = first.StartedAt

@@ -14,6 +14,7 @@ func TestHubRules(t *testing.T) {
 	const access, argo, hook = "secretRef: {name: hub}, ", "type: ArgoCD, namespace: argocd, objectName: dev, ", "type: Hook, hook: {url: 'https://example.com'}, "
 	for hub, valid := range map[string]bool{
 		access + argo: true, access + "type: OCM, ": true, hook: true,
+		access + "type: OCM, objectName: a, ": true, access + "type: OCM, objectName: a.b, ": false,
 		argo: false, access: false, access + hook: false, access + argo + "import: None, ": false, access + "type: Flux, ": false,
 	} {
 		var spec map[string]any

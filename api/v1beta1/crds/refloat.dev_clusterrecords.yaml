@@ -120,6 +120,7 @@ spec:
                           over.
                         enum:
                         - Begun
+                        - Unknown
                         - Untouched
                         - Touched
                         - CommitFailed

@@ -972,6 +972,10 @@ spec:
                       import
                     rule: '!(self.type in [''ArgoCD'', ''Flux'', ''Hook'']) || !has(self.labels)
                       && !has(self.__import__)'
+                  - message: for the type OCM, objectName is also a namespace, so
+                      it has at most 63 characters and no dot
+                    rule: self.type != 'OCM' || !has(self.objectName) || size(self.objectName)
+                      <= 63 && !self.objectName.contains('.')
                   - message: announce requires a hook
                     rule: '!has(self.announce) || !self.announce || has(self.hook)'
                 maxItems: 8

@@ -135,7 +135,9 @@ func (r *Observer) other(
 func serving(plan *v1beta1.RecoveryPlan, runs []v1beta1.RecoveryRun) string {
 	for i := range runs {
 		run := &runs[i]
-		if run.Spec.PlanRef.Name == plan.Name && recovery.FailsOver(run) && len(run.Finalizers) > 0 && recovery.RecoveredAt(run) != nil {
+		f, active := run.Status.Failover, plan.Status.Active
+		uncommitted := f != nil && (active == nil || active.Epoch < f.ActiveEpoch)
+		if run.Spec.PlanRef.Name == plan.Name && uncommitted && len(run.Finalizers) > 0 && recovery.RecoveredAt(run) != nil {
 			return recovery.IncomingSide(run).Plan
 		}
 	}

@@ -6,6 +6,8 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -32,6 +34,20 @@ func TestAwaited(t *testing.T) {
 	} {
 		if got := awaited(test.name, test.own, all, test.down); !slices.Equal(got, test.want) {
 			t.Errorf("%s waits for %v, want %v", what, got, test.want)
+		}
+	}
+}
+
+func TestAwaitedFailoverDoesNotHideAFailback(t *testing.T) {
+	plan, run := &v1beta1.RecoveryPlan{}, v1beta1.RecoveryRun{}
+	run.Finalizers, run.Spec.Operation = []string{"awaited"}, v1beta1.OperationFailover
+	run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "standby"}}
+	run.Status.Pinned, run.Status.Failover = &v1beta1.PinnedInputs{}, &v1beta1.FailoverRecord{ActiveEpoch: 3}
+	run.Status.RecoveredAt = &metav1.MicroTime{}
+	for epoch, want := range map[int64]string{2: "standby", 4: "primary"} {
+		plan.Status.Active = &v1beta1.ActiveStatus{Plan: "primary", Epoch: epoch}
+		if got := serving(plan, []v1beta1.RecoveryRun{run}); got != want {
+			t.Errorf("epoch %d: plan %s serves, want %s", epoch, got, want)
 		}
 	}
 }

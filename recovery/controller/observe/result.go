@@ -23,7 +23,7 @@ const awaitedFor = time.Hour
 func (r *Observer) resultAwaited(ctx context.Context, o recovery.Observation) (bool, error) {
 	run, plan := o.Run, o.Plan
 	onlyFinalizerLeft := o.PlanInformed && o.Lock.State != recovery.LockMine && queue.HasWork(run)
-	if !onlyFinalizerLeft || plan == nil || o.Now.Sub(run.Status.FinishedAt.Time) >= awaitedFor {
+	if !onlyFinalizerLeft || plan == nil || o.Now.Sub(run.Status.FinishedAt.Time).Abs() >= awaitedFor {
 		return false, nil
 	}
 	policies := &v1beta1.FailoverPolicyList{}
