@@ -1,8 +1,6 @@
 package recovery
 
-import (
-	"github.com/refloat-dev/refloat/api/v1beta1"
-)
+import "github.com/refloat-dev/refloat/api/v1beta1"
 
 // DrainInterrupted reports whether a drain began in a cluster that was not deleted. Its Flux and Argo CD
 // controllers then have to be started again.
@@ -17,6 +15,8 @@ func LeftStopped(run *v1beta1.RecoveryRun) bool {
 	if f != nil && f.Fence == v1beta1.FenceWaived {
 		return false
 	}
-	return drain != nil && drain.ResumedAt == nil &&
-		(drain.FinishedAt == nil || drain.Outcome == v1beta1.DrainComplete || drain.Outcome == v1beta1.DrainTimedOut)
+	if drain == nil || drain.ResumedAt != nil {
+		return false
+	}
+	return drain.FinishedAt == nil || drain.Outcome == v1beta1.DrainComplete || drain.Outcome == v1beta1.DrainTimedOut
 }

@@ -1,8 +1,6 @@
 package recovery
 
-import (
-	"fmt"
-)
+import "fmt"
 
 // UnpromotedWarning returns the warning of a run whose commit no recovery point
 // proves; empty for other runs. Such a run continues, because the commit may be an urgent fix.

@@ -46,10 +46,11 @@ type Scope struct {
 	RunUID types.UID
 	// Checked is true after the preflight, and Deleting once the deletion of the old cluster is recorded.
 	Checked, Deleting bool
-	// Since is the time from which the answers of a Git server are shared.
+	// Since is the time of the oldest answer of a Git server that the run may reuse.
 	Since time.Time
-	// Switches are those of SwitchCalls, and PointNote is that of the function.
-	Switches  []Call
+	// Switches are the calls that move the traffic.
+	Switches []Call
+	// PointNote says why the run uses a recovery point.
 	PointNote string
 	// These are as in v1beta1.PinnedInputs.
 	Ref, Point, FrozenSecret, Unpromoted string
@@ -64,10 +65,10 @@ func PlanScope(plan *v1beta1.RecoveryPlan) Scope {
 	if since := plan.CompromisedSince(); since != nil {
 		side.CompromisedSince = since.Time
 	}
-	return side.alone()
+	return side.rebuildScope()
 }
 
-func (s Side) alone() Scope {
+func (s Side) rebuildScope() Scope {
 	intent := Intent{By: ByUser, Old: Alive, Fate: Deleted, Drains: s.Spec.Teardown.Drain.Policy != v1beta1.DrainSkip}
 	return Scope{Side: s, Old: s, Target: s.Cluster, Operation: v1beta1.OperationRebuild, Intent: intent}
 }
@@ -91,7 +92,7 @@ func (o Observation) Scope() Scope { return ScopeOf(o.Run) }
 // Outgoing returns the scope that renders the old plan of a failover, and stores its recovery point.
 func (s Scope) Outgoing() Scope {
 	s.Old.Spec.Failover = nil // it may be that of another plan
-	old := s.Old.alone()
+	old := s.Old.rebuildScope()
 	old.Run, old.Deleting = s.Run, s.Deleting
 	return old
 }

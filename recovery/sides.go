@@ -121,7 +121,7 @@ func AwaitedDigest(run *v1beta1.RecoveryRun) string {
 	return ""
 }
 
-// AskedAt returns when a run began to wait for that approval.
+// AskedAt returns when a run began to wait for an approval.
 func AskedAt(run *v1beta1.RecoveryRun) time.Time {
 	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFenced); c != nil {
 		return c.LastTransitionTime.Time

@@ -5,7 +5,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // ConditionRegistered of a run is True when every hub of the plan has the new cluster.
 const ConditionRegistered = "Registered"
 
-// HubType is the kind of a hub. Each but Hook has a file in recovery/hub.
+// HubType is the kind of a hub.
 //
 // +kubebuilder:validation:Enum=ArgoCD;Flux;OCM;Hook
 type HubType string

@@ -116,7 +116,7 @@ func (e *engine) prepare(ctx context.Context) error {
 func (e *engine) loop(ctx context.Context) error {
 	for {
 		e.send(ctx)
-		e.beside(ctx)
+		e.startTasks(ctx)
 		if e.broken != nil {
 			e.settle() // wait for the responses, so that the next run finds the objects
 			return e.broken
@@ -180,7 +180,7 @@ type task struct {
 	do   func(context.Context) event
 }
 
-func (e *engine) beside(ctx context.Context) {
+func (e *engine) startTasks(ctx context.Context) {
 	for _, t := range e.tracker.queued {
 		e.underway++
 		go func() { e.events <- e.perform(ctx, t) }()
@@ -198,10 +198,11 @@ func (e *engine) perform(ctx context.Context, t task) (ev event) {
 }
 
 func (e *engine) over() bool {
-	if e.tracker.stopping && e.inFlight > 0 || !e.tracker.stopping && !e.tracker.tally.complete() {
-		return false
+	done := e.tracker.tally.complete()
+	if e.tracker.stopping {
+		done = e.inFlight == 0
 	}
-	return e.underway <= e.tracker.needless()
+	return done && e.underway <= e.tracker.needless()
 }
 
 // send sends objects until the limit is reached.

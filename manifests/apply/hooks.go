@@ -43,9 +43,9 @@ func once(object manifests.Object) bool {
 	return expires(object)
 }
 
-// helps reports whether a hook may only support other hooks, such as the ServiceAccount of a
+// supportsHook reports whether a hook may only support other hooks, such as the ServiceAccount of a
 // Job. It must stay until those are done.
-func helps(object manifests.Object) bool {
+func supportsHook(object manifests.Object) bool {
 	id, hook := object.ID(), rulesOf(object).Hook
 	return hook != nil && hook.DeleteSucceeded && id.GroupKind() != (schema.GroupKind{Group: "batch", Kind: "Job"}) &&
 		id.GroupKind() != (schema.GroupKind{Kind: "Pod"})
@@ -54,7 +54,7 @@ func helps(object manifests.Object) bool {
 // works reports whether an object may do work that must not be repeated. A ServiceAccount or
 // ConfigMap does no work, and a Job of a later commit may need it again.
 func works(object manifests.Object) bool {
-	return !helps(object) || builtin.Lookup(object.ID().GroupKind()) == nil
+	return !supportsHook(object) || builtin.Lookup(object.ID().GroupKind()) == nil
 }
 
 // expires reports whether an object is a Job with a TTL.

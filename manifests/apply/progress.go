@@ -97,7 +97,8 @@ type reporter struct {
 
 // report calls Progress, at most once per progressEvery except for the last call.
 func (r *reporter) report(last bool) {
-	if r.run.Progress == nil || !last && (!r.run.tally.changed || r.run.Clock.Since(r.reported) < progressEvery) {
+	due := last || r.run.tally.changed && r.run.Clock.Since(r.reported) >= progressEvery
+	if r.run.Progress == nil || !due {
 		return
 	}
 	r.reported, r.run.tally.changed = r.run.Clock.Now(), false

@@ -24,9 +24,9 @@ func reboots(o manifests.Object) bool {
 	return gk == openshift.MachineConfig || gk == openshift.MachineConfigPool
 }
 
-// unminded reports whether an object counts as healthy when it is accepted. This never applies
+// healthIgnored reports whether an object counts as healthy when it is accepted. This never applies
 // to a CustomResourceDefinition, because its kind must be served before its objects can be
 // written.
-func unminded(object manifests.Object) bool {
+func healthIgnored(object manifests.Object) bool {
 	return rulesOf(object).HealthIgnored && !isDefinition(object)
 }

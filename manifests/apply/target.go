@@ -63,7 +63,7 @@ func (t *target) hasPods(i int) bool {
 // clusters.
 func (t *target) needsWatch(object manifests.Object, r cluster.Resource) bool {
 	switch rules := rulesOf(object); {
-	case unminded(object):
+	case healthIgnored(object):
 		return false
 	case rules.Health != nil:
 		return true
@@ -110,7 +110,7 @@ func (t *target) assessDesired(object manifests.Object, r cluster.Resource) heal
 
 // assessUnwatched returns the health of an object that is not watched.
 func (t *target) assessUnwatched(object manifests.Object, r cluster.Resource) health.Assessment {
-	if unminded(object) {
+	if healthIgnored(object) {
 		return health.Assessment{Status: health.Healthy, Message: "applied; a rule ignores its health"}
 	}
 	return t.assessDesired(object, r)

@@ -154,7 +154,8 @@ func (t *tracker) observed(o *observed) {
 	if !newer(it.seen.version, o.version) {
 		return
 	}
-	if it.retired || o.Status == health.Missing && !it.terminating && !it.readyAt.IsZero() && helps(t.objects[o.item]) {
+	goneAfterReady := o.Status == health.Missing && !it.terminating && !it.readyAt.IsZero()
+	if it.retired || goneAfterReady && supportsHook(t.objects[o.item]) {
 		return // it has finished its work, so its deletion is expected, also by Flux or Argo CD
 	}
 	it.seen = o.observation
@@ -197,7 +198,7 @@ func (t *tracker) assessed(i int) {
 		it.pods = pods.Finding{}
 		t.release(i)
 		// A hook without its image has not done its work.
-		if !helps(t.objects[i]) && (it.seen.Status == health.Healthy || !t.unpulled.Has(i)) {
+		if !supportsHook(t.objects[i]) && (it.seen.Status == health.Healthy || !t.unpulled.Has(i)) {
 			t.retire(i, true)
 		}
 	case health.Failed:
@@ -354,7 +355,7 @@ func (t *tracker) queuePostponed() (found bool) {
 	return found
 }
 
-// retire queues the retirement of an object once.
+// retire records that a hook or Job has run, and deletes it if its rules say so.
 func (t *tracker) retire(i int, succeeded bool) {
 	it := &t.items[i]
 	object := t.objects[i]
@@ -380,7 +381,7 @@ func (t *tracker) sweep() bool {
 		return false // a failed hook needs them when it runs again
 	}
 	for i := range t.items {
-		if helps(t.objects[i]) {
+		if supportsHook(t.objects[i]) {
 			t.retire(i, true)
 		}
 	}

@@ -106,7 +106,7 @@ func (w *writer) write(ctx context.Context, j job, a *answer) (err error) {
 	case live != nil:
 		a.terminating = live.GetDeletionTimestamp() != nil
 		a.seen = observation{version: live.GetResourceVersion(), uid: live.GetUID(), Assessment: health.Assess(live, w.environment())}
-		if unminded(object) { // it existed already, and no watch would see it become healthy
+		if healthIgnored(object) { // it existed already, and no watch would see it become healthy
 			a.seen.Assessment = w.assessUnwatched(object, a.resource)
 		}
 	default:

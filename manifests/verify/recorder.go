@@ -98,7 +98,7 @@ func (r *recorder) missing(i int, detail string) {
 	r.report.Missing = append(r.report.Missing, r.finding(i, detail))
 }
 
-// skip records an object that does not need to exist.
+// skip records an object that does not need to exist. It takes no lock.
 func (r *recorder) skip(i int, rule, detail string) {
 	r.report.Skipped++
 	r.exempt(i, rule, detail)

@@ -17,8 +17,7 @@ import (
 // nameFree checks that the temporary name of a drill is free.
 func nameFree(ctx context.Context, s *Subject) []Finding {
 	scope := s.scope()
-	name := scope.Target
-	_, obs, err := s.Observe(ctx, scope, name)
+	_, obs, err := s.Observe(ctx, scope, scope.Target)
 	if err != nil {
 		return failure(err)
 	}
@@ -28,7 +27,7 @@ func nameFree(ctx context.Context, s *Subject) []Finding {
 	return refusal(v1beta1.ReasonRequestRefused,
 		"Cluster %s/%s already has the temporary name of this drill; it was not changed. "+
 			"Delete it if it is unused, or start another drill, which gets another name",
-		scope.Namespace, name)
+		scope.Namespace, scope.Target)
 }
 
 // noMisdirectedDrill refuses a drill while the Cluster of an earlier one exists in whose place another
@@ -77,7 +76,8 @@ func (c *Checker) pinOtherServers(ctx context.Context, run *v1beta1.RecoveryRun)
 	if run.Spec.Operation != v1beta1.OperationDrill {
 		return nil
 	}
-	clusters, err := c.ClustersOf(ctx, recovery.ScopeOf(run), recovery.TargetName(run, run.Status.Pinned.Plan.Cluster.Name))
+	scope := recovery.ScopeOf(run)
+	clusters, err := c.ClustersOf(ctx, scope, scope.Target)
 	if err != nil {
 		return err
 	}

@@ -26,7 +26,7 @@ const fetchTimeout = time.Minute
 // checkSource makes the checks of a run with Git or with a recovery point.
 func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*Subject, error) {
 	if run.Spec.Point != nil || recovery.AfterAttack(run) {
-		q, err := c.Renderer.Query(ctx, recovery.ScopeOf(run).Side)
+		q, err := c.Renderer.Query(ctx, recovery.IncomingSide(run))
 		if err != nil {
 			return c.subject(run), err
 		}
@@ -93,7 +93,7 @@ func (c *Checker) checkPoint(
 // checkLastPoint checks the last verified point. If that no longer renders, for example with a rotated key, it
 // checks the newest, which the last deletion has stored for this reason.
 func (c *Checker) checkLastPoint(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Subject, error) {
-	q, err := c.Renderer.Query(ctx, recovery.ScopeOf(run).Side)
+	q, err := c.Renderer.Query(ctx, recovery.IncomingSide(run))
 	if err != nil {
 		return c.subject(run), err
 	}

@@ -26,11 +26,9 @@ const (
 
 var applications = schema.GroupVersionResource{Group: "argoproj.io", Version: "v1alpha1", Resource: "applications"}
 
-func init() {
-	kinds["ArgoCD"] = kind{
-		resource: secretsResource,
-		step:     (*session).argoCD,
-	}
+var argoCDKind = kind{
+	resource: secretsResource,
+	step:     (*session).argoCD,
 }
 
 func (s *session) argoCD(ctx context.Context) (recovery.Answer, error) {

@@ -17,15 +17,13 @@ var fluxKeys = []string{"value", "value.yaml"}
 // detachedPrefix hides a key from Flux. Without a kubeconfig, Flux neither applies nor prunes.
 const detachedPrefix = "detached."
 
-func init() {
-	kinds["Flux"] = kind{
-		resource: secretsResource,
-		step:     (*session).flux,
-		detached: func(registration metav1.Object) bool {
-			secret, ok := registration.(*corev1.Secret)
-			return ok && hasHiddenKubeconfig(secret)
-		},
-	}
+var fluxKind = kind{
+	resource: secretsResource,
+	step:     (*session).flux,
+	detached: func(registration metav1.Object) bool {
+		secret, ok := registration.(*corev1.Secret)
+		return ok && hasHiddenKubeconfig(secret)
+	},
 }
 
 func (s *session) flux(ctx context.Context) (recovery.Answer, error) {

@@ -2,7 +2,7 @@
 // and registers the next one. It deletes nothing on a hub and removes no label, because hubs answer
 // that by deleting workloads. Every step can be repeated.
 //
-// decide.go says when a run calls a hub, job.go makes the call, and kinds.go says what a kind of hub provides.
+// decide.go says when a run calls a hub, job.go makes the call, and kinds.go lists the kinds of hubs.
 package hub
 
 import (
@@ -24,10 +24,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-const (
-	// pageSize limits the answer to a list request.
-	pageSize = 200
-)
+// pageSize limits the answer to a list request.
+const pageSize = 200
 
 // Request is one step on one hub.
 type Request struct {

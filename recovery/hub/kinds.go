@@ -11,8 +11,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// kinds are the hubs that Refloat reaches with a kubeconfig. Each adds itself in a file of its own.
-var kinds = map[v1beta1.HubType]kind{}
+// kinds are the hubs that Refloat reaches with a kubeconfig. The keys are in the enum of HubType.
+var kinds = map[v1beta1.HubType]kind{"ArgoCD": argoCDKind, "Flux": fluxKind, "OCM": ocmKind}
 
 // kind is all that Refloat knows about one kind of hub.
 type kind struct {

@@ -37,16 +37,14 @@ var (
 	leases          = schema.GroupVersionResource{Group: "coordination.k8s.io", Version: "v1", Resource: "leases"}
 )
 
-func init() {
-	kinds["OCM"] = kind{
-		resource:       managedClusters,
-		step:           (*session).ocm,
-		registerRights: (*session).ocmRights,
-		installs: func(hub v1beta1.Hub, cluster string) []manifests.ID {
-			policyCopies := manifests.ID{Kind: "Namespace", Name: managedClusterName(hub, cluster)}
-			return []manifests.ID{verify.Klusterlet(), policyCopies}
-		},
-	}
+var ocmKind = kind{
+	resource:       managedClusters,
+	step:           (*session).ocm,
+	registerRights: (*session).ocmRights,
+	installs: func(hub v1beta1.Hub, cluster string) []manifests.ID {
+		policyCopies := manifests.ID{Kind: "Namespace", Name: managedClusterName(hub, cluster)}
+		return []manifests.ID{verify.Klusterlet(), policyCopies}
+	},
 }
 
 // managedClusterName returns the name that the hub has for a cluster.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -95,15 +96,9 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 // asks selects plans with a new request for a check, from a user or a Git server, or with another last run.
 var asks = predicate.Funcs{
 	UpdateFunc: ctrlopts.Updates(func(was, is *v1beta1.RecoveryPlan) bool {
-		return verdict.Asked(was) != verdict.Asked(is) || lastRun(was) != lastRun(is) || verdict.Hurried(was, is)
+		ran := !equality.Semantic.DeepEqual(was.Status.LastRun(), is.Status.LastRun())
+		return ran || verdict.Asked(was) != verdict.Asked(is) || verdict.Hurried(was, is)
 	}),
-}
-
-func lastRun(plan *v1beta1.RecoveryPlan) string {
-	if last := plan.Status.LastRun(); last != nil {
-		return last.Name
-	}
-	return ""
 }
 
 // ends selects runs that finished or were deleted before. A finished run that leaves the cache does

@@ -139,7 +139,7 @@ func pinRendering(p *v1beta1.PinnedInputs, f *check.Result, drill bool) {
 // Cluster says so. A failover stores which cluster its standby takes over from.
 func (j *Jobs) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	side, f := recovery.IncomingSide(run), run.Status.Failover
-	_, err := j.Points.PinID(ctx, recovery.ScopeOf(run).Key(), run.Status.Pinned.Plan, func(record *v1beta1.ClusterRecordSpec) {
+	_, err := j.Points.PinID(ctx, side.Key(), side.Spec, func(record *v1beta1.ClusterRecordSpec) {
 		switch {
 		case run.Spec.Operation == v1beta1.OperationDrill:
 		case f == nil:

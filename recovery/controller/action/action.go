@@ -78,7 +78,7 @@ type Job struct {
 type Attempt struct {
 	recovery.Observation
 	Key work.Key
-	// Call is that of the decision.
+	// Call is set only for JobCall.
 	Call *recovery.Call
 	// Previous is the result of the attempt before; nil for the first.
 	Previous any
