@@ -57,7 +57,7 @@ func Isolated(run *v1beta1.RecoveryRun) *v1beta1.Incarnation {
 	if c == nil {
 		return nil
 	}
-	return &v1beta1.Incarnation{Name: c.Name, UID: c.UID, CAFingerprint: c.CAFingerprint}
+	return &v1beta1.Incarnation{Name: c.Name, UID: c.UID}
 }
 
 // IsolatingCall returns the call of the plan's fence hook; nil if it has none.

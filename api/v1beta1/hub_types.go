@@ -12,12 +12,13 @@ type HubType string
 
 // Hub is a system that manages the cluster from outside.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.hook) == (self.type == 'Hook')",message="the type Hook requires hook, and no other type uses it"
-// +kubebuilder:validation:XValidation:rule="has(self.secretRef) != (self.type == 'Hook')",message="secretRef with a kubeconfig is required, also if the hub is the management cluster; the type Hook does not use it"
+// +kubebuilder:validation:XValidation:rule="has(self.url) == (self.type == 'Hook')",message="the type Hook requires url, and no other type uses it"
+// +kubebuilder:validation:XValidation:rule="has(self.secretRef) || self.type == 'Hook'",message="secretRef with a kubeconfig is required, also if the hub is the management cluster"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.url) || self.url.startsWith('https://')",message="a hook with a secretRef requires an https URL, which protects the token"
 // +kubebuilder:validation:XValidation:rule="!(self.type in ['ArgoCD', 'Flux']) || has(self.__namespace__) && has(self.objectName)",message="the types ArgoCD and Flux require namespace and objectName"
 // +kubebuilder:validation:XValidation:rule="!(self.type in ['ArgoCD', 'Flux', 'Hook']) || !has(self.labels) && !has(self.__import__)",message="the types ArgoCD, Flux and Hook use neither labels nor import"
 // +kubebuilder:validation:XValidation:rule="self.type != 'OCM' || !has(self.objectName) || size(self.objectName) <= 63 && !self.objectName.contains('.')",message="for the type OCM, objectName is also a namespace, so it has at most 63 characters and no dot"
-// +kubebuilder:validation:XValidation:rule="!has(self.announce) || !self.announce || has(self.hook)",message="announce requires a hook"
+// +kubebuilder:validation:XValidation:rule="!has(self.announce) || !self.announce || has(self.url)",message="announce requires a hook"
 type Hub struct {
 	// Name of the hub, for status and reports.
 	//
@@ -31,6 +32,7 @@ type Hub struct {
 	Type HubType `json:"type"`
 	// SecretRef names a Secret with the kubeconfig of the hub in the key value. Refloat never uses its own rights there.
 	// The kubeconfig must include the CA of the API server, and use no exec plugin, no files and no proxy.
+	// For the type Hook, it is optional and has key, token and ca.crt, as for the hook of a fence.
 	//
 	// +optional
 	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
@@ -65,10 +67,12 @@ type Hub struct {
 	//
 	// +optional
 	Import HubImport `json:"import,omitempty"`
-	// Hook is an endpoint that registers and detaches the cluster. It gets no credentials.
+	// URL of a hook that registers and detaches the cluster. It gets no credentials of the cluster.
 	//
 	// +optional
-	Hook *Hook `json:"hook,omitempty"`
+	// +kubebuilder:validation:MaxLength=2048
+	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
+	URL string `json:"url,omitempty"`
 	// Announce also calls the hook before any workload is applied, with the endpoint, the CA and the
 	// token issuer of the new cluster. It is for systems that must trust the cluster, such as Vault.
 	// The run fails if that call does not succeed within timeout.
@@ -76,7 +80,7 @@ type Hub struct {
 	// +optional
 	Announce bool `json:"announce,omitempty"`
 	// Timeout is how long a run tries to register the cluster. Then it continues with a warning.
-	// The default is 10m.
+	// The default is 10m. One attempt may take 30s.
 	//
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"

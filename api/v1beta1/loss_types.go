@@ -89,24 +89,12 @@ type LossWaiver struct {
 	Until metav1.Time `json:"until"`
 }
 
-// LossSummary is the result of the check for losses.
+// LossSummary says whether and when the cluster was checked for losses. The report lists them.
 type LossSummary struct {
 	// At is when the cluster was read, or when a repeated check ended.
 	//
 	// +optional
 	At *metav1.Time `json:"at,omitempty"`
-	// Objects is the number of objects that a deletion loses.
-	//
-	// +required
-	Objects int32 `json:"objects"`
-	// Fields is the number of losses in fields of other objects.
-	//
-	// +required
-	Fields int32 `json:"fields"`
-	// Volumes is the number of volumes that a deletion loses.
-	//
-	// +required
-	Volumes int32 `json:"volumes"`
 	// Unreadable is why the cluster could not be read. It is empty if it was read.
 	//
 	// +optional

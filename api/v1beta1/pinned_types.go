@@ -32,6 +32,12 @@ type PinnedInputs struct {
 	//
 	// +optional
 	CompromisedSince *metav1.Time `json:"compromisedSince,omitempty"`
+	// OldCAFingerprint is the SHA-256 of the CA certificate of the previous or compromised cluster. It is set if the new
+	// cluster must get another one.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	OldCAFingerprint string `json:"oldCAFingerprint,omitempty"`
 	// Suspension is set if GitOps is suspended in the cluster of the run.
 	//
 	// +optional

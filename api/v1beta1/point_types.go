@@ -138,9 +138,4 @@ type CompromisedCluster struct {
 	//
 	// +required
 	UID types.UID `json:"uid"`
-	// CAFingerprint is the SHA-256 of its CA certificate, which the new cluster must not have.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=128
-	CAFingerprint string `json:"caFingerprint,omitempty"`
 }

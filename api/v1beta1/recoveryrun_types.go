@@ -353,8 +353,8 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Retried *RetriedRun `json:"retried,omitempty"`
-	// Consequences say what the run deletes, what takes over, and what happens to each volume. The preflight
-	// writes them if the run needs approval.
+	// Consequences say what the run deletes, what takes over, what happens to each volume, and how much is lost. The
+	// preflight writes them if the run needs approval.
 	//
 	// +optional
 	// +listType=atomic
@@ -365,12 +365,13 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Approval *ApprovalRecord `json:"approval,omitempty"`
-	// OverriddenHolds lists holds that were in force when the run deleted the cluster.
+	// OverriddenHolds names the holds that were in force when the run deleted the cluster. The report has their reasons.
 	//
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	OverriddenHolds []OverriddenHold `json:"overriddenHolds,omitempty"`
+	// +kubebuilder:validation:items:MaxLength=253
+	OverriddenHolds []string `json:"overriddenHolds,omitempty"`
 	// Blockers that the run ignored.
 	//
 	// +optional
@@ -414,7 +415,7 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Verification *VerificationSummary `json:"verification,omitempty"`
-	// Loss is the summary of what would be, or was, lost with the previous cluster.
+	// Loss says whether and when the previous cluster was checked for losses. The report lists them.
 	//
 	// +optional
 	Loss *LossSummary `json:"loss,omitempty"`

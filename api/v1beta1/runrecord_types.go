@@ -16,10 +16,6 @@ type RetriedRun struct {
 	//
 	// +required
 	StartedAt metav1.MicroTime `json:"startedAt"`
-	// Phase that failed.
-	//
-	// +required
-	Phase Phase `json:"phase"`
 }
 
 // Incarnation is one Cluster object, from its creation to its deletion. A rebuilt cluster is a new
@@ -43,11 +39,6 @@ type Incarnation struct {
 	//
 	// +optional
 	Simulated bool `json:"simulated,omitempty"`
-	// CAFingerprint is the SHA-256 of the CA certificate of a cluster whose successor must get another.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	CAFingerprint string `json:"caFingerprint,omitempty"`
 }
 
 // DeletionRecord is how far a run got with the deletion of a cluster.
@@ -180,11 +171,7 @@ type Waiting struct {
 
 // VerificationSummary counts the results of the comparison of the live cluster with the repository.
 type VerificationSummary struct {
-	// Rendered is the number of rendered objects.
-	//
-	// +required
-	Rendered int32 `json:"rendered"`
-	// Matched is the number of objects that exist with all rendered fields.
+	// Matched is the number of objects, out of pinned.objects, that exist with all rendered fields.
 	//
 	// +required
 	Matched int32 `json:"matched"`
@@ -196,22 +183,4 @@ type VerificationSummary struct {
 	//
 	// +optional
 	Skipped int32 `json:"skipped,omitempty"`
-}
-
-// OverriddenHold is a Hold that a run ignored because of spec.overrides.
-type OverriddenHold struct {
-	// Name of the Hold.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=253
-	Name string `json:"name"`
-	// Reason from the Hold.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=1024
-	Reason string `json:"reason,omitempty"`
-	// Until is when the Hold ends.
-	//
-	// +optional
-	Until *metav1.Time `json:"until,omitempty"`
 }

@@ -34,7 +34,8 @@ type VerifyPolicy struct {
 
 // Check is a test of a new cluster: a Job, or an HTTP GET request that must be answered with 2xx.
 //
-// +kubebuilder:validation:XValidation:rule="[has(self.job), has(self.service), has(self.url)].filter(x, x).size() == 1",message="set one of job, service and url"
+// +kubebuilder:validation:XValidation:rule="[has(self.cronJob), has(self.service), has(self.url)].filter(x, x).size() == 1",message="set one of cronJob, service and url"
+// +kubebuilder:validation:XValidation:rule="has(self.__namespace__) != has(self.url)",message="cronJob and service require namespace, and url does not use it"
 type Check struct {
 	// Name of the check, for status and reports.
 	//
@@ -42,10 +43,19 @@ type Check struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// Job runs in the new cluster, and must complete.
+	// Namespace of the CronJob or the Service.
 	//
 	// +optional
-	Job *JobCheck `json:"job,omitempty"`
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Namespace string `json:"namespace,omitempty"`
+	// CronJob names a CronJob of the repository. Refloat creates a Job from it, as kubectl create job --from does, which
+	// must complete. Suspend the CronJob if it should not run by itself.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=52
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
+	CronJob string `json:"cronJob,omitempty"`
 	// Service is reached through the API server of the new cluster, so it needs no address outside.
 	//
 	// +optional
@@ -65,31 +75,8 @@ type Check struct {
 	Timeout metav1.Duration `json:"timeout,omitzero"`
 }
 
-// JobCheck creates a Job from a CronJob of the repository, as kubectl create job --from does. Suspend the
-// CronJob if it should not run by itself.
-type JobCheck struct {
-	// Namespace of the CronJob.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	Namespace string `json:"namespace"`
-	// FromCronJob is the name of the CronJob.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=52
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
-	FromCronJob string `json:"fromCronJob"`
-}
-
 // ServiceCheck is an HTTP request to a Service of the new cluster.
 type ServiceCheck struct {
-	// Namespace of the Service.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	Namespace string `json:"namespace"`
 	// Name of the Service.
 	//
 	// +required

@@ -123,7 +123,7 @@ func (n *night) measure(ctx context.Context, f *lightfleet.Fleet, controllers []
 		return err
 	}
 	for _, run := range rebuilds {
-		if v := run.Status.Verification; v != nil && v.Rendered > 0 && v.Matched == v.Rendered {
+		if v := run.Status.Verification; v != nil && v.Matched > 0 && v.Matched == run.Status.Pinned.Objects {
 			n.verified++
 		}
 		if f.Created(run.Spec.PlanRef.Name) > 2 {

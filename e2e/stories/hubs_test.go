@@ -26,7 +26,7 @@ const hubsOfSpoke = `  hubs:
     - {name: argo, secretRef: {name: spoke-hub}, type: ArgoCD, namespace: spoke, objectName: argo, timeout: %s}
     - {name: flux, secretRef: {name: spoke-hub}, type: Flux, namespace: spoke, objectName: flux}
     - {name: acm, secretRef: {name: spoke-hub}, type: OCM, labels: {tier: dev, cluster.open-cluster-management.io/clusterset: europe}}
-    - {name: inventory, type: Hook, hook: {url: "%s"}}
+    - {name: inventory, type: Hook, url: "%s"}
 `
 
 // TestHubs uses the management cluster as every kind of hub, with the rights from the guides. The test

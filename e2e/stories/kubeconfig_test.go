@@ -236,7 +236,7 @@ func useRoles(t *testing.T, name, password string, viewer, operator, administrat
 	viewer.says(0, "nothing would be lost", "loss", name)
 
 	hub := newSwitchboard(t)
-	patchSpec(t, name, fmt.Sprintf(`{"hubs":[{"name":"inventory","type":"Hook","hook":{"url":%q}}]}`, hub.URL))
+	patchSpec(t, name, fmt.Sprintf(`{"hubs":[{"name":"inventory","type":"Hook","url":%q}]}`, hub.URL))
 	viewer.says(1, "needs the role refloat-operator", "cluster", "register", name)
 	operator.says(0, "hub inventory: the hook answered", "cluster", "register", name)
 	patchSpec(t, name, `{"hubs":null}`)

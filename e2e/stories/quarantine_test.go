@@ -53,7 +53,7 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 	if !succeeded(done) || recovery.OutcomeOf(done) != v1beta1.DrillSucceeded {
 		t.Errorf("outcome %q: %+v", recovery.OutcomeOf(done), done.Status.Failure)
 	}
-	if v := done.Status.Verification; v == nil || v.Matched != v.Rendered || v.Rendered != done.Status.Pinned.Objects {
+	if v := done.Status.Verification; v == nil || v.Matched != done.Status.Pinned.Objects {
 		t.Errorf("verification %+v of %d objects", v, done.Status.Pinned.Objects)
 	}
 	assertGone(t, target)

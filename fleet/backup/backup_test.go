@@ -200,7 +200,7 @@ func TestOldServerWithAnUnknownCertificateAnswers(t *testing.T) {
 // management cluster only if they have the label.
 func TestSecretsOfHubs(t *testing.T) {
 	all := parse(t, `
-{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: dev, namespace: fleet, uid: "@0"}, spec: {hubs: [{name: a, secretRef: {name: access}, type: ArgoCD, namespace: argocd, objectName: dev}, {name: b, hook: {secretRef: {name: hook}}}]}}
+{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: dev, namespace: fleet, uid: "@0"}, spec: {hubs: [{name: a, secretRef: {name: access}, type: ArgoCD, namespace: argocd, objectName: dev}, {name: b, type: Hook, secretRef: {name: hook}}]}}
 {apiVersion: v1, kind: Secret, metadata: {name: access, namespace: fleet, uid: "@1"}}
 {apiVersion: v1, kind: Secret, metadata: {name: hook, namespace: fleet, uid: "@2"}}
 {apiVersion: v1, kind: Secret, metadata: {name: labeled, namespace: argocd, uid: "@3", labels: {clusterctl.cluster.x-k8s.io/move: ""}}}

@@ -23,7 +23,7 @@ func caAsPlanned(ctx context.Context, s *Subject) []Finding {
 		if err != nil {
 			return failure(err)
 		}
-		s.Previous.CAFingerprint = capi.Fingerprint(certificate)
+		s.OldCAFingerprint = capi.Fingerprint(certificate)
 	}
 	return failure(clusters.Checks().Rotates(ctx, obs, s.Manifests.Cluster))
 }

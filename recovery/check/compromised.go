@@ -49,7 +49,8 @@ func findCompromised(ctx context.Context, s *Subject) []Finding {
 		}
 	}
 	certificate, err := clusters.Catalog().CACertificate(ctx, old.Incarnation)
-	s.Compromised = &v1beta1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: capi.Fingerprint(certificate)}
+	s.Compromised = &v1beta1.CompromisedCluster{Name: old.Name, UID: old.UID}
+	s.OldCAFingerprint = capi.Fingerprint(certificate)
 	return failure(err)
 }
 

@@ -101,14 +101,13 @@ func continueFailover(ctx context.Context, s *Subject, pending v1beta1.PendingFa
 	s.Target = &v1beta1.Incarnation{
 		Name: pending.Cluster, UID: uid, KubeSystemUID: known.IncarnationOf(uid).KubeSystemUID, Simulated: simulated,
 	}
-	s.Retried = &v1beta1.RetriedRun{Name: pending.Run.Name, StartedAt: pending.StartedAt, Phase: v1beta1.PhaseProvision}
+	s.Retried = &v1beta1.RetriedRun{Name: pending.Run.Name, StartedAt: pending.StartedAt}
 
 	// The passwords that charts have generated are deleted with their run. Without it, the cluster gets new ones.
 	failed, err := record.FindRun(ctx, s.Reader, s.run.Namespace, pending.Run)
 	if failed == nil || failed.Status.Failure == nil || failed.Status.Pinned == nil {
 		return err
 	}
-	s.Retried.Phase = failed.Status.Failure.Phase
 	if failed.Status.Pinned.FrozenSecret != "" && failed.Status.Pinned.Commit == s.Manifests.Rendered.Commit {
 		s.Manifests, err = s.Renderer.RenderAs(ctx, s.scope(), failed)
 	}

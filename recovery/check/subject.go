@@ -109,6 +109,8 @@ type Result struct {
 	// Compromised is the cluster that the run isolates, and exposure what an attacker could reach.
 	Compromised *v1beta1.CompromisedCluster
 	exposure    *report.Exposure
+	// OldCAFingerprint is as in PinnedInputs.
+	OldCAFingerprint string
 	// Target and Retried are set if the run continues with the cluster of a failed one.
 	Target  *v1beta1.Incarnation
 	Retried *v1beta1.RetriedRun

@@ -107,14 +107,14 @@ func standsIn(o recovery.Observation) *recovery.Decision {
 const maxOverridden = 16
 
 // Overridden returns the active holds that the run ignores, for its record.
-func Overridden(o recovery.Observation) []v1beta1.OverriddenHold {
+func Overridden(o recovery.Observation) []*v1beta1.Hold {
 	if recovery.CleaningUp(o.Run) {
 		return nil
 	}
-	var found []v1beta1.OverriddenHold
+	var found []*v1beta1.Hold
 	for i := range o.Holds {
 		if h := &o.Holds[i]; binds(h, o) && overrides(o.Run, h) && len(found) < maxOverridden {
-			found = append(found, v1beta1.OverriddenHold{Name: h.Name, Reason: h.Spec.Reason, Until: h.Spec.Until})
+			found = append(found, h)
 		}
 	}
 	return found

@@ -174,7 +174,7 @@ func breakages() map[string]breakage {
 			w.must(w.store.Store.Status().Update(w.t.Context(), plan))
 		}, status: "False", found: []string{"Active"}, says: "kubectl patch"},
 		"its hub has no Secret": {plan: func(p *v1beta1.RecoveryPlan) {
-			p.Spec.Hubs = []v1beta1.Hub{{Name: "hub", Type: "Hook", Hook: &v1beta1.Hook{URL: "https://hub.example.com", SecretRef: &v1beta1.LocalSecretReference{Name: "gone"}}}}
+			p.Spec.Hubs = []v1beta1.Hub{{Name: "hub", Type: "Hook", URL: "https://hub.example.com", SecretRef: &v1beta1.LocalSecretReference{Name: "gone"}}}
 		}, status: "True", found: []string{"wHubs"}},
 		"never drilled": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Check.MaxDrillAge = &metav1.Duration{Duration: time.Hour} },
 			status: "True", found: []string{"wLastDrill"}},

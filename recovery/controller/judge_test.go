@@ -27,7 +27,6 @@ func brokenState(w *world) {
 // TestBlockersKeepTheCluster checks that a blocker of refloat check stops every run that would
 // delete a working cluster, before the cluster is touched.
 func TestBlockersKeepTheCluster(t *testing.T) {
-	requested := func(change func(*v1beta1.RecoveryRunSpec)) func(*v1beta1.RecoveryRunSpec) { return change }
 	for name, test := range map[string]struct {
 		operation v1beta1.Operation
 		request   func(*v1beta1.RecoveryRunSpec)
@@ -38,12 +37,12 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 		"teardown": {operation: v1beta1.OperationTeardown, refused: true},
 		"failover": {operation: v1beta1.OperationFailover, refused: true},
 		"drill":    {operation: v1beta1.OperationDrill},
-		"forced": {operation: v1beta1.OperationRebuild, request: requested(func(s *v1beta1.RecoveryRunSpec) {
-			s.RequestedBy, s.Reason, s.Overrides = "ada", "the job is not needed", []v1beta1.Override{v1beta1.OverrideUnrecoverable}
-		})},
-		"only holds overridden": {operation: v1beta1.OperationTeardown, request: requested(func(s *v1beta1.RecoveryRunSpec) {
+		"forced": {operation: v1beta1.OperationRebuild, request: func(s *v1beta1.RecoveryRunSpec) {
+			s.RequestedBy, s.Reason, s.Overrides = "ada", "the job is not needed", []v1beta1.Override{v1beta1.OverrideUnrecoverable, v1beta1.OverrideHolds}
+		}, world: func(w *world) { w.hold("fair") }},
+		"only holds overridden": {operation: v1beta1.OperationTeardown, request: func(s *v1beta1.RecoveryRunSpec) {
 			s.RequestedBy, s.Reason, s.Overrides = "ada", "the fair is over", []v1beta1.Override{v1beta1.OverrideHolds}
-		}), refused: true},
+		}, refused: true},
 		"what could not be looked at": {operation: v1beta1.OperationRebuild, world: func(w *world) { w.engine.panicsOnLint = true }},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -66,6 +65,9 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 			if !test.refused {
 				if f != nil {
 					t.Fatalf("failure %+v", f)
+				}
+				if holds := w.report(run).HoldsOverridden; test.request != nil && holds[0].Reason != "a demo" {
+					t.Errorf("holds %+v", holds)
 				}
 				if forced := test.request != nil; forced != (len(run.Status.Blockers) == 1) || forced != strings.Contains(kindsOf(w.report(run).Deviations), "BlockersOverridden") {
 					t.Errorf("blockers %+v, deviations %+v", run.Status.Blockers, w.report(run).Deviations)

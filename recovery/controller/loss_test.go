@@ -81,7 +81,8 @@ func TestLossBeforeDeletion(t *testing.T) {
 				t.Error("the cluster was touched")
 			}
 			if w.engine.loss != nil && test.operation != v1beta1.OperationDrill {
-				if r := w.report(run); r.Loss == nil || len(r.Loss.Lost) != 2 || run.Status.Loss == nil || run.Status.Loss.Volumes != 1 || run.Status.Loss.Objects != 1 {
+				if r := w.report(run); r.Loss == nil || len(r.Loss.Lost) != 2 || run.Status.Loss == nil ||
+					!strings.HasSuffix(teardown.LossFound{Preview: r.Loss}.Consequences()[0], "objects 1, fields 0, volumes 1.") {
 					t.Errorf("report %+v, status %+v", r.Loss, run.Status.Loss)
 				}
 			}

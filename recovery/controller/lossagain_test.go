@@ -73,8 +73,8 @@ func TestLongApproval(t *testing.T) {
 				t.Errorf("loss %+v", run.Status.Loss)
 			}
 			if test.looks == 2 && w.engine.loss != nil {
-				if r := w.report(run); r.Loss == nil || len(r.Loss.Lost) != 2 || run.Status.Loss.Objects != 1 {
-					t.Errorf("report %+v, status %+v", r.Loss, run.Status.Loss)
+				if r := w.report(run); r.Loss == nil || len(r.Loss.Lost) != 2 {
+					t.Errorf("report %+v", r.Loss)
 				}
 			}
 		})

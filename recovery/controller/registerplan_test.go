@@ -27,7 +27,7 @@ func TestRegistrarCallsHook(t *testing.T) {
 		calls <- fmt.Sprintln(b.Kind, b.Hook, b.Plan, b.UID, r.Header.Get("Authorization"), r.Header.Get("Idempotency-Key"))
 	}))
 	defer server.Close()
-	h := v1beta1.Hub{Name: "cmdb", Type: "Hook", Hook: &v1beta1.Hook{URL: server.URL, SecretRef: &v1beta1.LocalSecretReference{Name: "cmdb"}}}
+	h := v1beta1.Hub{Name: "cmdb", Type: "Hook", URL: server.URL, SecretRef: &v1beta1.LocalSecretReference{Name: "cmdb"}}
 	w := newWorld(t)
 	w.plan(func(*v1beta1.RecoveryPlan) {}) // without the hub, so that the teardown does not call it
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "cmdb"}, Data: map[string][]byte{"token": []byte("abc")}}))

@@ -54,7 +54,7 @@ func TestRetry(t *testing.T) {
 		if len(w.engine.asked.Frozen) == 0 {
 			t.Error("what charts had made up was made up again")
 		}
-		if r := w.report(run); r.Retried == nil || r.Retried.Name != "first" || r.Retried.Phase != v1beta1.PhaseWaves {
+		if r := w.report(run); r.Retried == nil || r.Retried.Name != "first" {
 			t.Errorf("report: %+v", r.Retried)
 		}
 		obs, err := w.r.Clusters.Observe(t.Context(), namespace, "dev")

@@ -127,7 +127,7 @@ func TestWaitingKeepsItsStart(t *testing.T) {
 func TestLintFindsFaults(t *testing.T) {
 	good := func() *v1beta1.RecoveryRun {
 		run := in(rebuilding, v1beta1.PhaseVerify).Run
-		run.Status.Verification = &v1beta1.VerificationSummary{Rendered: 1, Matched: 1}
+		run.Status.Pinned.Objects, run.Status.Verification = 1, &v1beta1.VerificationSummary{Matched: 1}
 		run.Status.ReportBytes = 1000
 		recovery.RecordVerified(run, "1 of 1 objects match", t0)
 		recovery.RecordAdvance(run, "", t0)
@@ -143,8 +143,8 @@ func TestLintFindsFaults(t *testing.T) {
 		"not verified": func(s *v1beta1.RecoveryRunStatus) {
 			meta.RemoveStatusCondition(&s.Conditions, v1beta1.ConditionVerified)
 		},
-		"nothing verified":    func(s *v1beta1.RecoveryRunStatus) { s.Verification.Rendered, s.Verification.Matched = 0, 0 },
-		"partly verified":     func(s *v1beta1.RecoveryRunStatus) { s.Verification.Rendered = 2 },
+		"nothing verified":    func(s *v1beta1.RecoveryRunStatus) { s.Pinned.Objects, s.Verification.Matched = 0, 0 },
+		"partly verified":     func(s *v1beta1.RecoveryRunStatus) { s.Pinned.Objects = 2 },
 		"no report":           func(s *v1beta1.RecoveryRunStatus) { s.ReportBytes = 0 },
 		"failed and not":      func(s *v1beta1.RecoveryRunStatus) { s.Failure = &v1beta1.Failure{} },
 		"phases out of order": func(s *v1beta1.RecoveryRunStatus) { s.Phases[1].StartedAt = metav1.NewMicroTime(t0.Add(-time.Hour)) },
@@ -173,7 +173,7 @@ func TestTimesNeverGoBack(t *testing.T) {
 				break
 			}
 			if recovery.Current(run).Name == v1beta1.PhaseVerify {
-				run.Status.Verification = &v1beta1.VerificationSummary{Rendered: 1, Matched: 1}
+				run.Status.Pinned.Objects, run.Status.Verification = 1, &v1beta1.VerificationSummary{Matched: 1}
 				recovery.RecordVerified(run, "1 of 1 objects match", now)
 			}
 			recovery.RecordAdvance(run, "done", now)

@@ -73,7 +73,7 @@ func (c Caller) Call(ctx context.Context, o recovery.Observation, call recovery.
 
 // Attempt is like Do, for a hub of any kind and a request without Kubeconfig. Outside of a run, scope has only its namespace.
 func (c Caller) Attempt(ctx context.Context, scope recovery.Scope, r Request) (answer recovery.Answer, err error) {
-	if r.Hub.Hook != nil {
+	if r.Hub.URL != "" {
 		return c.callHook(ctx, scope, r)
 	}
 	ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
@@ -86,8 +86,8 @@ func (c Caller) Attempt(ctx context.Context, scope recovery.Scope, r Request) (a
 
 // Check is like the function Check, for a hub of any kind and a request without Kubeconfig. It calls no hook.
 func (c Caller) Check(ctx context.Context, scope recovery.Scope, r Request) (checked Checked, err error) {
-	if r.Hub.Hook != nil {
-		_, err := c.Hooks.Credentials(ctx, scope, *r.Hub.Hook, field)
+	if r.Hub.URL != "" {
+		_, err := c.Hooks.Credentials(ctx, scope, hookOf(r.Hub), field)
 		return checked, err
 	}
 	if r.Kubeconfig, err = c.kubeconfig(ctx, scope, r.Hub); err != nil {
@@ -114,6 +114,10 @@ func (c Caller) kubeconfig(ctx context.Context, scope recovery.Scope, hub v1beta
 	return secret.Data[key], nil
 }
 
+func hookOf(hub v1beta1.Hub) v1beta1.Hook {
+	return v1beta1.Hook{URL: hub.URL, SecretRef: hub.SecretRef}
+}
+
 func (c Caller) callHook(ctx context.Context, scope recovery.Scope, r Request) (answer recovery.Answer, err error) {
 	m := Message{
 		Kind: string(r.Step), Hook: r.Hub.Name, Namespace: scope.Namespace, Plan: path.Base(r.Plan),
@@ -130,6 +134,6 @@ func (c Caller) callHook(ctx context.Context, scope recovery.Scope, r Request) (
 		sender = fmt.Sprintf("%s/%s", r.UID, r.Again)
 	}
 	key := fmt.Sprintf("%s/hub-%s-%s", sender, r.Hub.Name, r.Step)
-	status, err := c.Hooks.Send(ctx, scope, hook.Request{Hook: *r.Hub.Hook, Field: field, Key: key, Body: m, Guard: r.Guard})
+	status, err := c.Hooks.Send(ctx, scope, hook.Request{Hook: hookOf(r.Hub), Field: field, Key: key, Body: m, Guard: r.Guard})
 	return recovery.Answer{Message: "the hook answered " + status}, err
 }

@@ -51,7 +51,6 @@ func inherited(failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.Retr
 	retried := &v1beta1.RetriedRun{
 		Name:      failed.Name,
 		StartedAt: *failed.Status.StartedAt,
-		Phase:     failed.Status.Failure.Phase,
 	}
 	if first := failed.Status.Retried; first != nil {
 		retried.StartedAt = first.StartedAt

@@ -23,7 +23,7 @@ func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 		r.Waves, r.Verification, r.Notes, r.Truncated = earlier.Waves, earlier.Verification, earlier.Notes, earlier.Truncated
 		r.Loss, r.Drilled, r.Exposure = earlier.Loss, earlier.Drilled, earlier.Exposure
 		r.History, r.Unread = earlier.History, earlier.Unread
-		r.Checks, r.Data = earlier.Checks, earlier.Data
+		r.Checks, r.Data, r.HoldsOverridden = earlier.Checks, earlier.Data, earlier.HoldsOverridden
 		r.Origin, r.CommitTime = earlier.Origin, earlier.CommitTime
 	}
 	if s.Loss != nil {
@@ -79,7 +79,19 @@ func (r *Report) asked(run *v1beta1.RecoveryRun) {
 			r.Approval.RequestedAt = phase.StartedAt.UTC()
 		}
 	}
-	r.HoldsOverridden, r.Blockers = run.Status.OverriddenHolds, run.Status.Blockers
+	r.HoldsOverridden, r.Blockers = holdsNamed(run.Status.OverriddenHolds, r.HoldsOverridden), run.Status.Blockers
+}
+
+// holdsNamed returns a hold for each name, with its details if they were stored.
+func holdsNamed(names []string, stored []Hold) (holds []Hold) {
+	for _, name := range names {
+		hold := Hold{Name: name}
+		if i := slices.IndexFunc(stored, func(h Hold) bool { return h.Name == name }); i >= 0 {
+			hold = stored[i]
+		}
+		holds = append(holds, hold)
+	}
+	return holds
 }
 
 func (r *Report) outcome(run *v1beta1.RecoveryRun) {

@@ -33,10 +33,7 @@ func Combine(reports []*Report) *Combined {
 		if r.StartedAt == nil || r.RecoveryTimeSeconds == nil {
 			continue
 		}
-		began := *r.StartedAt
-		if r.Retried != nil {
-			began = r.Retried.StartedAt.UTC()
-		}
+		began := r.Began()
 		if recovered++; first.IsZero() || began.Before(first) {
 			first = began
 		}

@@ -101,7 +101,7 @@ func PathOf(r *Report) *Path {
 		if requested := r.requested(); requested != nil && requested.Before(until) {
 			until = *requested
 		}
-		w.until(until, PartEarlier, "", fmt.Sprintf("run %s, which failed in %s", r.Retried.Name, r.Retried.Phase))
+		w.until(until, PartEarlier, "", fmt.Sprintf("run %s, which failed", r.Retried.Name))
 	}
 	if r.StartedAt != nil {
 		w.until(*r.StartedAt, PartWaiting, "", "in the queue")
@@ -117,13 +117,18 @@ func PathOf(r *Report) *Path {
 	path := &Path{From: from, To: to, Seconds: to.Sub(from).Seconds(), Parts: shares(w.legs, from, to)}
 	path.Steps, path.Shorter, path.ShorterSeconds = steps(w.legs)
 	if r.RecoveryTimeSeconds != nil && r.StartedAt != nil {
-		began := *r.StartedAt
-		if r.Retried != nil {
-			began = r.Retried.StartedAt.UTC()
-		}
+		began := r.Began()
 		path.Recovery = shares(w.legs, began, began.Add(time.Duration(*r.RecoveryTimeSeconds*float64(time.Second))))
 	}
 	return path
+}
+
+// Began returns the start of the recovery time. The run must have started.
+func (r *Report) Began() time.Time {
+	if r.Retried != nil {
+		return r.Retried.StartedAt.UTC()
+	}
+	return *r.StartedAt
 }
 
 // span returns the time from the request or the first attempt to the last known time of the run.

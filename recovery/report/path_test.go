@@ -61,7 +61,7 @@ func TestPathOf(t *testing.T) {
 		"waited for a budget": {func(r *Report) { r.Phases[2].StoodStillSeconds = 12 },
 			map[Part]float64{PartWaiting: 31, PartPreflight: 5, PartTeardown: 3, PartProvision: 25, PartApply: 3.5, PartGates: 21.5, PartVerify: 10, PartCleanup: 9, PartOther: 1}},
 		"a retry": {func(r *Report) {
-			r.Retried = &v1beta1.RetriedRun{Name: "first", Phase: v1beta1.PhaseWaves, StartedAt: metav1.NewMicroTime(sec(-100))}
+			r.Retried = &v1beta1.RetriedRun{Name: "first", StartedAt: metav1.NewMicroTime(sec(-100))}
 		}, map[Part]float64{PartEarlier: 91, PartWaiting: 19, PartPreflight: 5, PartTeardown: 15, PartProvision: 25, PartApply: 3.5, PartGates: 21.5, PartVerify: 10, PartCleanup: 9, PartOther: 1}},
 		"no waves are known": {func(r *Report) { r.Waves = nil },
 			map[Part]float64{PartWaiting: 19, PartPreflight: 5, PartTeardown: 15, PartProvision: 25, PartApply: 25, PartVerify: 10, PartCleanup: 9, PartOther: 1}},

@@ -8,6 +8,8 @@ import (
 	"encoding/json"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
@@ -35,8 +37,8 @@ type Report struct {
 	RequestedAt *time.Time        `json:"requestedAt,omitempty"`
 	// Overrides are the protections that the run was allowed to ignore. HoldsOverridden were
 	// active.
-	Overrides       []v1beta1.Override       `json:"overrides,omitempty"`
-	HoldsOverridden []v1beta1.OverriddenHold `json:"holdsOverridden,omitempty"`
+	Overrides       []v1beta1.Override `json:"overrides,omitempty"`
+	HoldsOverridden []Hold             `json:"holdsOverridden,omitempty"`
 	// Blockers are the blockers that did not stop the run.
 	Blockers []v1beta1.Finding `json:"blockers,omitempty"`
 	// CommitAgeSeconds is the age of Commit when the run started: the recovery point of the
@@ -277,4 +279,11 @@ type Group struct {
 	Reason  string `json:"reason"`
 	Count   int    `json:"count"`
 	Example string `json:"example"`
+}
+
+// Hold is a hold that a run ignored.
+type Hold struct {
+	Name   string       `json:"name"`
+	Reason string       `json:"reason,omitempty"`
+	Until  *metav1.Time `json:"until,omitempty"`
 }

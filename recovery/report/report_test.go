@@ -207,9 +207,9 @@ func TestRequestInReport(t *testing.T) {
 	run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "nightly", Nominal: "2026-11-23T09:00", Due: at(0), ReadyBy: &metav1.Time{Time: t0.Add(time.Hour)}}
 	s := &run.Status
 	s.Approval = &v1beta1.ApprovalRecord{ApprovedBy: "grace", ApprovedAt: &approved, Reason: "seen"}
-	s.OverriddenHolds = []v1beta1.OverriddenHold{{Name: "fair", Reason: "trade fair", Until: new(metav1.NewTime(t0.Add(time.Hour)))}}
+	s.OverriddenHolds = []string{"fair"}
 	s.Phases[0].Paused = &metav1.Duration{Duration: 9 * time.Second}
-	r := Build(run, &Report{CommitTime: new(t0.Add(-26 * time.Hour))})
+	r := Build(run, &Report{CommitTime: new(t0.Add(-26 * time.Hour)), HoldsOverridden: []Hold{{Name: "ended"}, {Name: "fair", Reason: "trade fair"}}})
 	if r.RequestedBy != "ada" || r.Schedule.Name != "nightly" || !r.Schedule.ReadyBy.Time.Equal(t0.Add(time.Hour)) || r.Approval.By != "grace" || r.Approval.Reason != "seen" ||
 		len(r.Overrides) != 1 || r.HoldsOverridden[0].Reason != "trade fair" || r.Phases[0].StoodStillSeconds != 9 ||
 		*r.CommitAgeSeconds != 26*3600 || !r.RequestedAt.Equal(t0.Add(-time.Minute)) {

@@ -79,7 +79,7 @@ func (r *Report) RequestRows() []Row {
 		add("hold overridden", holdLine(h))
 	}
 	if r.Retried != nil {
-		add("retry of", fmt.Sprintf("%s, which failed in %s; the recovery time includes it", r.Retried.Name, r.Retried.Phase))
+		add("retry of", r.Retried.Name+"; the recovery time includes it")
 	}
 	add("requested", timestamp(r.RequestedAt))
 	add("started", timestamp(r.StartedAt))
@@ -197,7 +197,7 @@ func apiTimestamp(t *metav1.Time) string {
 	return timestamp(&t.Time)
 }
 
-func holdLine(h v1beta1.OverriddenHold) string {
+func holdLine(h Hold) string {
 	if h.Until == nil {
 		return h.Name + ": " + h.Reason
 	}

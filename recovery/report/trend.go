@@ -70,9 +70,8 @@ func (r *Report) Past() Past {
 	if r.RecoveryTimeSeconds == nil || r.StartedAt == nil {
 		return p
 	}
-	from := *r.StartedAt
+	from := r.Began()
 	if r.Retried != nil {
-		from = r.Retried.StartedAt.UTC()
 		p.Phases = append(p.Phases, PhaseTime{Name: v1beta1.Phase(PartEarlier), Seconds: max(r.StartedAt.Sub(from).Seconds(), 0)})
 	}
 	recovered := from.Add(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)))

@@ -264,27 +264,27 @@ func LossLine(i loss.Item) string {
 	return s
 }
 
-// RecordLoss stores how many losses were found.
+// RecordLoss stores when the losses were checked, or why they could not be.
 func RecordLoss(run *v1beta1.RecoveryRun, found LossFound) {
-	if found.Preview == nil {
-		if found.Unreadable != "" {
-			run.Status.Loss = &v1beta1.LossSummary{Unreadable: text.Shorten(found.Unreadable, recovery.MaxWaiting), Going: found.irrelevant(run)}
-		}
-		return
+	switch {
+	case found.Preview != nil:
+		run.Status.Loss = &v1beta1.LossSummary{At: new(metav1.NewTime(found.Preview.At))}
+	case found.Unreadable != "":
+		run.Status.Loss = &v1beta1.LossSummary{Unreadable: text.Shorten(found.Unreadable, recovery.MaxWaiting), Going: found.irrelevant(run)}
 	}
-	at := metav1.NewTime(found.Preview.At)
-	s := &v1beta1.LossSummary{At: &at}
-	for _, i := range found.Preview.Lost {
-		switch i.What {
-		case loss.Object:
-			s.Objects++
-		case loss.Fields:
-			s.Fields++
-		case loss.Data:
-			s.Volumes++
-		}
+}
+
+// Consequences tells an approver how much is lost. It is empty if no loss was found.
+func (f LossFound) Consequences() []string {
+	if f.Preview == nil || len(f.Preview.Lost) == 0 {
+		return nil
 	}
-	run.Status.Loss = s
+	lost := map[loss.What]int{}
+	for _, item := range f.Preview.Lost {
+		lost[item.What]++
+	}
+	return []string{fmt.Sprintf("These are lost with the old cluster, because they are not in Git: objects %d, fields %d, volumes %d.",
+		lost[loss.Object], lost[loss.Fields], lost[loss.Data])}
 }
 
 // LossRules returns the loss rules of a plan.

@@ -30,7 +30,7 @@ func (r Result) summary() string {
 	}
 	var parts []string
 	if v := s.Verification; v != nil {
-		matches := fmt.Sprintf("%d of %d objects match", v.Matched, v.Rendered)
+		matches := fmt.Sprintf("%d of %d objects match", v.Matched, s.Pinned.Objects)
 		if v.NotProvable > 0 {
 			matches += fmt.Sprintf(", %d not provable", v.NotProvable)
 		}

@@ -166,6 +166,39 @@ func TestDefinitionsAreAccepted(t *testing.T) {
 	}
 }
 
+// TestNumberOfFields keeps the API small. See docs/decisions/api.md.
+func TestNumberOfFields(t *testing.T) {
+	const limit = 700
+	all, err := All()
+	if err != nil {
+		t.Fatal(err)
+	}
+	count := 0
+	for _, definition := range all {
+		root := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties
+		count += fieldsIn(root["spec"]) + fieldsIn(root["status"])
+	}
+	if count > limit {
+		t.Errorf("the API has %d fields, and may have %d; remove one for each that you add", count, limit)
+	}
+}
+
+func fieldsIn(schema apiextensionsv1.JSONSchemaProps) int {
+	if schema.Items != nil {
+		return fieldsIn(*schema.Items.Schema)
+	}
+	if values := schema.AdditionalProperties; values != nil && values.Schema != nil {
+		return fieldsIn(*values.Schema)
+	}
+	count := len(schema.Properties)
+	for name, property := range schema.Properties {
+		if name != "conditions" {
+			count += fieldsIn(property)
+		}
+	}
+	return count
+}
+
 // TestRunIsImmutable changes one field of a run after the other. Only cancel may change.
 func TestRunIsImmutable(t *testing.T) {
 	refused := rulesOf(t, "RecoveryRun")

@@ -849,46 +849,6 @@ spec:
                         The default is cluster-admin.
                       maxLength: 253
                       type: string
-                    hook:
-                      description: Hook is an endpoint that registers and detaches
-                        the cluster. It gets no credentials.
-                      properties:
-                        secretRef:
-                          description: |-
-                            SecretRef names a Secret in the namespace of the plan. All entries are optional: key signs
-                            the body (header Refloat-Signature: t=<unix time>,v1=<HMAC-SHA256 of "<t>.<body>" in hex>),
-                            token is sent as bearer token, and ca.crt is the CA of the endpoint.
-                          properties:
-                            name:
-                              description: Name of the Secret.
-                              maxLength: 253
-                              minLength: 1
-                              type: string
-                          required:
-                          - name
-                          type: object
-                        timeout:
-                          description: Timeout of the request with all retries. The
-                            default is 30s.
-                          type: string
-                          x-kubernetes-validations:
-                          - message: must be longer than 0s and at most 1h
-                            rule: duration(self) > duration('0s') && duration(self)
-                              <= duration('1h')
-                        url:
-                          description: URL of the endpoint, without user and password.
-                            Put credentials into the Secret.
-                          maxLength: 2048
-                          minLength: 1
-                          pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
-                          type: string
-                      required:
-                      - url
-                      type: object
-                      x-kubernetes-validations:
-                      - message: a hook with a secretRef requires an https URL, which
-                          protects the token
-                        rule: '!has(self.secretRef) || self.url.startsWith(''https://'')'
                     import:
                       description: |-
                         Import is for a hub with an agent. It is Auto (the default: the hub installs its agent with a kubeconfig from
@@ -928,6 +888,7 @@ spec:
                       description: |-
                         SecretRef names a Secret with the kubeconfig of the hub in the key value. Refloat never uses its own rights there.
                         The kubeconfig must include the CA of the API server, and use no exec plugin, no files and no proxy.
+                        For the type Hook, it is optional and has key, token and ca.crt, as for the hook of a fence.
                       properties:
                         name:
                           description: Name of the Secret.
@@ -940,7 +901,7 @@ spec:
                     timeout:
                       description: |-
                         Timeout is how long a run tries to register the cluster. Then it continues with a warning.
-                        The default is 10m.
+                        The default is 10m. One attempt may take 30s.
                       type: string
                       x-kubernetes-validations:
                       - message: must be longer than 0s and at most 1h
@@ -955,16 +916,25 @@ spec:
                       - OCM
                       - Hook
                       type: string
+                    url:
+                      description: URL of a hook that registers and detaches the cluster.
+                        It gets no credentials of the cluster.
+                      maxLength: 2048
+                      pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                      type: string
                   required:
                   - name
                   - type
                   type: object
                   x-kubernetes-validations:
-                  - message: the type Hook requires hook, and no other type uses it
-                    rule: has(self.hook) == (self.type == 'Hook')
+                  - message: the type Hook requires url, and no other type uses it
+                    rule: has(self.url) == (self.type == 'Hook')
                   - message: secretRef with a kubeconfig is required, also if the
-                      hub is the management cluster; the type Hook does not use it
-                    rule: has(self.secretRef) != (self.type == 'Hook')
+                      hub is the management cluster
+                    rule: has(self.secretRef) || self.type == 'Hook'
+                  - message: a hook with a secretRef requires an https URL, which
+                      protects the token
+                    rule: '!has(self.secretRef) || !has(self.url) || self.url.startsWith(''https://'')'
                   - message: the types ArgoCD and Flux require namespace and objectName
                     rule: '!(self.type in [''ArgoCD'', ''Flux'']) || has(self.__namespace__)
                       && has(self.objectName)'
@@ -977,7 +947,7 @@ spec:
                     rule: self.type != 'OCM' || !has(self.objectName) || size(self.objectName)
                       <= 63 && !self.objectName.contains('.')
                   - message: announce requires a hook
-                    rule: '!has(self.announce) || !self.announce || has(self.hook)'
+                    rule: '!has(self.announce) || !self.announce || has(self.url)'
                 maxItems: 8
                 type: array
                 x-kubernetes-list-map-keys:
@@ -1488,26 +1458,21 @@ spec:
                       description: 'Check is a test of a new cluster: a Job, or an
                         HTTP GET request that must be answered with 2xx.'
                       properties:
-                        job:
-                          description: Job runs in the new cluster, and must complete.
-                          properties:
-                            fromCronJob:
-                              description: FromCronJob is the name of the CronJob.
-                              maxLength: 52
-                              pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
-                              type: string
-                            namespace:
-                              description: Namespace of the CronJob.
-                              maxLength: 63
-                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
-                              type: string
-                          required:
-                          - fromCronJob
-                          - namespace
-                          type: object
+                        cronJob:
+                          description: |-
+                            CronJob names a CronJob of the repository. Refloat creates a Job from it, as kubectl create job --from does, which
+                            must complete. Suspend the CronJob if it should not run by itself.
+                          maxLength: 52
+                          pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                          type: string
                         name:
                           description: Name of the check, for status and reports.
                           maxLength: 40
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        namespace:
+                          description: Namespace of the CronJob or the Service.
+                          maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         service:
@@ -1516,11 +1481,6 @@ spec:
                           properties:
                             name:
                               description: Name of the Service.
-                              maxLength: 63
-                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
-                              type: string
-                            namespace:
-                              description: Namespace of the Service.
                               maxLength: 63
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                               type: string
@@ -1540,7 +1500,6 @@ spec:
                               type: integer
                           required:
                           - name
-                          - namespace
                           - port
                           type: object
                         timeout:
@@ -1566,9 +1525,12 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: set one of job, service and url
-                        rule: '[has(self.job), has(self.service), has(self.url)].filter(x,
+                      - message: set one of cronJob, service and url
+                        rule: '[has(self.cronJob), has(self.service), has(self.url)].filter(x,
                           x).size() == 1'
+                      - message: cronJob and service require namespace, and url does
+                          not use it
+                        rule: has(self.__namespace__) != has(self.url)
                     maxItems: 16
                     type: array
                     x-kubernetes-list-map-keys:

@@ -555,11 +555,6 @@ spec:
                 description: Compromised is the cluster that the run isolates and
                   replaces, but does not delete.
                 properties:
-                  caFingerprint:
-                    description: CAFingerprint is the SHA-256 of its CA certificate,
-                      which the new cluster must not have.
-                    maxLength: 128
-                    type: string
                   name:
                     description: Name of the Cluster object.
                     maxLength: 63
@@ -635,8 +630,8 @@ spec:
                 x-kubernetes-list-type: map
               consequences:
                 description: |-
-                  Consequences say what the run deletes, what takes over, and what happens to each volume. The preflight
-                  writes them if the run needs approval.
+                  Consequences say what the run deletes, what takes over, what happens to each volume, and how much is lost. The
+                  preflight writes them if the run needs approval.
                 items:
                   maxLength: 4096
                   type: string
@@ -948,43 +943,24 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               loss:
-                description: Loss is the summary of what would be, or was, lost with
-                  the previous cluster.
+                description: Loss says whether and when the previous cluster was checked
+                  for losses. The report lists them.
                 properties:
                   at:
                     description: At is when the cluster was read, or when a repeated
                       check ended.
                     format: date-time
                     type: string
-                  fields:
-                    description: Fields is the number of losses in fields of other
-                      objects.
-                    format: int32
-                    type: integer
                   going:
                     description: |-
                       Going is true if that did not matter because the Cluster was already being deleted. If it
                       still exists later, Refloat checks it again.
                     type: boolean
-                  objects:
-                    description: Objects is the number of objects that a deletion
-                      loses.
-                    format: int32
-                    type: integer
                   unreadable:
                     description: Unreadable is why the cluster could not be read.
                       It is empty if it was read.
                     maxLength: 1024
                     type: string
-                  volumes:
-                    description: Volumes is the number of volumes that a deletion
-                      loses.
-                    format: int32
-                    type: integer
-                required:
-                - fields
-                - objects
-                - volumes
                 type: object
               observedGeneration:
                 description: ObservedGeneration is the generation of the spec that
@@ -993,27 +969,11 @@ spec:
                 minimum: 0
                 type: integer
               overriddenHolds:
-                description: OverriddenHolds lists holds that were in force when the
-                  run deleted the cluster.
+                description: OverriddenHolds names the holds that were in force when
+                  the run deleted the cluster. The report has their reasons.
                 items:
-                  description: OverriddenHold is a Hold that a run ignored because
-                    of spec.overrides.
-                  properties:
-                    name:
-                      description: Name of the Hold.
-                      maxLength: 253
-                      type: string
-                    reason:
-                      description: Reason from the Hold.
-                      maxLength: 1024
-                      type: string
-                    until:
-                      description: Until is when the Hold ends.
-                      format: date-time
-                      type: string
-                  required:
-                  - name
-                  type: object
+                  maxLength: 253
+                  type: string
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
@@ -1106,6 +1066,12 @@ spec:
                     description: Objects is the number of rendered objects.
                     format: int32
                     type: integer
+                  oldCAFingerprint:
+                    description: |-
+                      OldCAFingerprint is the SHA-256 of the CA certificate of the previous or compromised cluster. It is set if the new
+                      cluster must get another one.
+                    maxLength: 64
+                    type: string
                   otherServers:
                     description: OtherServers are the private addresses of other clusters'
                       API servers, to which the pods of a drill cannot connect.
@@ -1253,11 +1219,6 @@ spec:
                 description: Previous is the cluster that the run deletes, if there
                   was one.
                 properties:
-                  caFingerprint:
-                    description: CAFingerprint is the SHA-256 of the CA certificate
-                      of a cluster whose successor must get another.
-                    maxLength: 64
-                    type: string
                   kubeSystemUID:
                     description: |-
                       KubeSystemUID is the UID of the kube-system namespace in the cluster. It identifies the
@@ -1326,10 +1287,6 @@ spec:
                     description: Name of the run.
                     maxLength: 253
                     type: string
-                  phase:
-                    description: Phase that failed.
-                    maxLength: 32
-                    type: string
                   startedAt:
                     description: StartedAt is when the first attempt started. The
                       recovery time counts from here.
@@ -1337,7 +1294,6 @@ spec:
                     type: string
                 required:
                 - name
-                - phase
                 - startedAt
                 type: object
               startedAt:
@@ -1347,11 +1303,6 @@ spec:
               target:
                 description: Target is the cluster that the run creates.
                 properties:
-                  caFingerprint:
-                    description: CAFingerprint is the SHA-256 of the CA certificate
-                      of a cluster whose successor must get another.
-                    maxLength: 64
-                    type: string
                   kubeSystemUID:
                     description: |-
                       KubeSystemUID is the UID of the kube-system namespace in the cluster. It identifies the
@@ -1376,17 +1327,13 @@ spec:
                   rendering. The report has the details.
                 properties:
                   matched:
-                    description: Matched is the number of objects that exist with
-                      all rendered fields.
+                    description: Matched is the number of objects, out of pinned.objects,
+                      that exist with all rendered fields.
                     format: int32
                     type: integer
                   notProvable:
                     description: NotProvable is the number of objects whose health
                       cannot be shown, for example on simulated nodes.
-                    format: int32
-                    type: integer
-                  rendered:
-                    description: Rendered is the number of rendered objects.
                     format: int32
                     type: integer
                   skipped:
@@ -1397,7 +1344,6 @@ spec:
                 required:
                 - matched
                 - notProvable
-                - rendered
                 type: object
               waiting:
                 description: Waiting is what the run is waiting for now.

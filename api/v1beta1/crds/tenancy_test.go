@@ -21,8 +21,7 @@ var inTheWorkloadCluster = []string{
 	"RecoveryPlan.spec.keptSecrets[].namespace",
 	"RecoveryPlan.spec.state[].namespace",
 	"RecoveryPlan.spec.teardown.loss.waivers[].object.namespace",
-	"RecoveryPlan.spec.verify.checks[].job.namespace",
-	"RecoveryPlan.spec.verify.checks[].service.namespace",
+	"RecoveryPlan.spec.verify.checks[].namespace",
 	"RecoveryPlan.spec.waves.optional[].namespace",
 }
 

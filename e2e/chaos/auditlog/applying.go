@@ -178,8 +178,7 @@ func successIsVerified(h *history) []string {
 			continue
 		}
 		v, p := s.run.Status.Verification, s.run.Status.Pinned
-		allRendered := v != nil && p != nil && v.Rendered > 0 && v.Rendered == p.Objects
-		complete := allRendered && v.Matched+v.Skipped == v.Rendered
+		complete := v != nil && p != nil && p.Objects > 0 && v.Matched+v.Skipped == p.Objects
 		out.add(s.run.Status.RecoveredAt != nil && complete,
 			"%s: recovered at %v, verification %+v, pinned %+v", s.Event, s.run.Status.RecoveredAt, v, p)
 	}

@@ -144,7 +144,7 @@ func rebuild(t *testing.T) Case {
 	w.say(Workload, "list", "", "configmaps", "", "", nil, nil)
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
-		s.RecoveredAt, s.Verification = &at, &v1beta1.VerificationSummary{Rendered: 2, Matched: 2}
+		s.RecoveredAt, s.Verification = &at, &v1beta1.VerificationSummary{Matched: 2}
 	})
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		w.leave(s)
@@ -379,7 +379,6 @@ var crafted = []struct {
 	{"success-is-verified", "nothing matched", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification = &v1beta1.VerificationSummary{} })},
 	{"success-is-verified", "not verified", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification = nil })},
 	{"success-is-verified", "some missing", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification.Matched = 1 })},
-	{"success-is-verified", "less than was pinned", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification.Rendered, r.Status.Verification.Matched = 1, 1 })},
 	{"success-is-verified", "a teardown that deleted nothing", func(c *Case) { c.Operation = v1beta1.OperationTeardown; drop("delete", "clusters", 0)(c) }},
 	{"nothing-after-the-end", "a write", later("patch", "configmaps", 0, "update", "recoveryruns/status", 9)},
 	{"nothing-after-the-end", "the same again, without a frozen process", afterTheEnd(nil)},

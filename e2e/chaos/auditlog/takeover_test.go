@@ -75,7 +75,7 @@ func failover(t *testing.T) Case {
 	w.say(Workload, "list", "", "namespaces", "", "", nil, nil)
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
-		s.RecoveredAt, s.Verification = &at, &v1beta1.VerificationSummary{Rendered: 1, Matched: 1}
+		s.RecoveredAt, s.Verification = &at, &v1beta1.VerificationSummary{Matched: 1}
 	})
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		w.enter(v1beta1.PhaseSwitch)(s)

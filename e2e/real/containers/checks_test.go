@@ -26,10 +26,10 @@ func TestOwnChecks(t *testing.T) {
 	_, err = apply.Run(t.Context(), graph, apply.Options{Config: shared.Config, Timeout: waitTimeout})
 	must(t, err)
 	all := []v1beta1.Check{
-		{Name: "front", Service: &v1beta1.ServiceCheck{Namespace: namespace, Name: "web", Port: 80}, Timeout: long},
-		{Name: "page", Service: &v1beta1.ServiceCheck{Namespace: namespace, Name: "web", Port: 80, Path: "/absent"}, Timeout: metav1.Duration{Duration: 3 * time.Second}},
-		{Name: "good", Job: &v1beta1.JobCheck{Namespace: namespace, FromCronJob: "good"}, Timeout: long},
-		{Name: "bad", Job: &v1beta1.JobCheck{Namespace: namespace, FromCronJob: "bad"}, Timeout: long},
+		{Name: "front", Namespace: namespace, Service: &v1beta1.ServiceCheck{Name: "web", Port: 80}, Timeout: long},
+		{Name: "page", Namespace: namespace, Service: &v1beta1.ServiceCheck{Name: "web", Port: 80, Path: "/absent"}, Timeout: metav1.Duration{Duration: 3 * time.Second}},
+		{Name: "good", Namespace: namespace, CronJob: "good", Timeout: long},
+		{Name: "bad", Namespace: namespace, CronJob: "bad", Timeout: long},
 	}
 	must(t, smoketest.Defined(all, objects))
 	if err := smoketest.Defined(all, objects[:4]); err == nil || !strings.Contains(err.Error(), "spec.verify.checks[3].job") {

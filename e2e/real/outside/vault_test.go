@@ -58,7 +58,7 @@ func TestVault(t *testing.T) {
 			patch := w.Management().RESTClient().Patch(types.MergePatchType).AbsPath("/apis/refloat.dev/v1beta1/namespaces/default/recoveryplans/dev")
 			must(t, patch.Body([]byte(`{"spec":{"hubs":null}}`)).Do(ctx).Error())
 		}
-		w.Must("rebuild", "-f", w.plan("dev", "state", fmt.Sprintf("hubs: [{name: vault, type: Hook, announce: %t, hook: {url: %q}}]", announce, hook.URL)), "--confirm", "dev", "--again")
+		w.Must("rebuild", "-f", w.plan("dev", "state", fmt.Sprintf("hubs: [{name: vault, type: Hook, announce: %t, url: %q}]", announce, hook.URL)), "--confirm", "dev", "--again")
 		err := login()
 		if t.Logf("cluster %d, announce: %t, the error of the login: %v", morning+1, announce, err); (err == nil) != announce {
 			t.Error("Vault must accept a new cluster only after its announcement")

@@ -101,8 +101,8 @@ func (l *linter) success() {
 		l.check(l.holds(v1beta1.ConditionVerified) && (standby || built), "it succeeded without being verified, applied and provisioned")
 		l.check(s.RecoveredAt != nil && !s.RecoveredAt.Time.After(s.FinishedAt.Time), "it succeeded without a recovery time before its end")
 		v := s.Verification
-		complete := v != nil && v.Matched > 0 && v.Matched+v.Skipped == v.Rendered
-		l.check(complete, "it succeeded without a complete match of more than zero objects")
+		complete := v != nil && s.Pinned != nil && v.Matched+v.Skipped == s.Pinned.Objects
+		l.check(complete && v.Matched > 0, "it succeeded without a complete match of more than zero objects")
 	}
 	if recovery.FailsOver(l.run) {
 		f := s.Failover

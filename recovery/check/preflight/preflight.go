@@ -81,6 +81,7 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		p := run.Status.Pinned
 		pinRendering(p, f, run.Spec.Operation == v1beta1.OperationDrill)
 		p.FrozenSecret = frozen
+		p.OldCAFingerprint = f.OldCAFingerprint
 		p.OtherServers, p.Suspension = f.Located.Status.Pinned.OtherServers, f.Located.Status.Pinned.Suspension
 		p.ManagementUID, p.Unpromoted = f.Located.Status.Pinned.ManagementUID, f.Located.Status.Pinned.Unpromoted
 		if found := f.Located.Status.Pinned; found.Point != "" {
@@ -102,7 +103,7 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		}
 		consent.RecordDemand(run, o.Demand)
 		if recovery.NeedsApproval(run) {
-			run.Status.Consequences = f.Statement.ForRun(run).Lines()
+			run.Status.Consequences = append(f.Statement.ForRun(run).Lines(), f.Loss.Consequences()...)
 		}
 		summary := fmt.Sprintf("%s at commit %.12s", recovery.Extent(p), p.Commit)
 		for _, signature := range f.Manifests.Rendered.Origin.SignedBy {

@@ -149,7 +149,7 @@ func (r *Rebuilder) recordVerification(ctx context.Context, o recovery.Observati
 	err = r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		run.Status.Data = dataStatus(run, restored)
 		run.Status.Verification = &v1beta1.VerificationSummary{
-			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Skipped: int32(v.Skipped), NotProvable: int32(v.NotProvable),
+			Matched: int32(v.Matched), Skipped: int32(v.Skipped), NotProvable: int32(v.NotProvable),
 		}
 		switch objects := int(run.Status.Pinned.Objects); {
 		case v.Rendered != objects || !v.Matches():

@@ -16,7 +16,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // create creates the cluster and pins its UID. If it is interrupted, the next attempt finds what it
@@ -130,18 +129,18 @@ func (r *Rebuilder) pinSystem(ctx context.Context, o recovery.Observation) error
 
 // rotated fails a run whose new cluster has the CA of the old one, although the plan wants a new one.
 func rotated(ctx context.Context, clusters *capi.Clusters, run *v1beta1.RecoveryRun) error {
-	previous := teardown.Replaced(run)
-	if previous == nil || previous.CAFingerprint == "" {
+	old := run.Status.Pinned.OldCAFingerprint
+	if old == "" {
 		return nil
 	}
 	certificate, err := clusters.Catalog().CACertificate(ctx, access.Incarnation(run.Namespace, run.Status.Target))
-	if err != nil || capi.Fingerprint(certificate) != previous.CAFingerprint {
+	if err != nil || capi.Fingerprint(certificate) != old {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonCANotRotated,
 		"the new Cluster %s/%s has the CA of the old one (SHA-256 %s), so old credentials still work; no workload was applied. "+
 			"Find out what writes Secret %[2]s-ca, or set spec.cluster.ca to Keep",
-		run.Namespace, run.Status.Target.Name, previous.CAFingerprint)
+		run.Namespace, run.Status.Target.Name, old)
 }
 
 // RefuseKnownCluster refuses the kube-system UID of another known cluster: the previous one, the live one

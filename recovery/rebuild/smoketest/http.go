@@ -39,7 +39,7 @@ func (r Runner) service(ctx context.Context, check v1beta1.Check) (string, error
 	}
 	s := check.Service
 	address := fmt.Sprintf("%s/api/v1/namespaces/%s/services/%s:%d/proxy/%s",
-		strings.TrimSuffix(server.String(), "/"), s.Namespace, s.Name, s.Port, strings.TrimPrefix(s.Path, "/"))
+		strings.TrimSuffix(server.String(), "/"), check.Namespace, s.Name, s.Port, strings.TrimPrefix(s.Path, "/"))
 	return untilAnswered(ctx, *client, address, recovery.CheckTimeout(check))
 }
 

@@ -30,9 +30,9 @@ func (r Runner) job(ctx context.Context, check v1beta1.Check) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	from, err := client.CronJobs(check.Job.Namespace).Get(ctx, check.Job.FromCronJob, metav1.GetOptions{})
+	from, err := client.CronJobs(check.Namespace).Get(ctx, check.CronJob, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
-		return "", failure(fmt.Sprintf("the cluster has no CronJob %s/%s", check.Job.Namespace, check.Job.FromCronJob))
+		return "", failure(fmt.Sprintf("the cluster has no CronJob %s/%s", check.Namespace, check.CronJob))
 	}
 	if err != nil {
 		return "", err

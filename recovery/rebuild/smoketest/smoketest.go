@@ -67,7 +67,7 @@ func (r Runner) one(ctx context.Context, check v1beta1.Check) (outcome report.Ch
 		return report.CheckNotProvable, "no container runs on simulated nodes", nil
 	case check.Service != nil:
 		message, err = r.service(ctx, check)
-	case check.Job != nil:
+	case check.CronJob != "":
 		message, err = r.job(ctx, check)
 	default:
 		err = failure("it has no job, service or url")
@@ -104,10 +104,10 @@ func Passed(results []report.CheckResult) string {
 // Defined returns a Fault if a check names a CronJob that the manifests do not have.
 func Defined(checks []v1beta1.Check, objects []manifests.Object) error {
 	for i, check := range checks {
-		if check.Job == nil {
+		if check.CronJob == "" {
 			continue
 		}
-		id := manifests.ID{Group: "batch", Kind: "CronJob", Namespace: check.Job.Namespace, Name: check.Job.FromCronJob}
+		id := manifests.ID{Group: "batch", Kind: "CronJob", Namespace: check.Namespace, Name: check.CronJob}
 		if !slices.ContainsFunc(objects, func(o manifests.Object) bool { return o.ID() == id }) {
 			return recovery.Faultf(v1beta1.ReasonStateInvalid,
 				"spec.verify.checks[%d].job names CronJob %s/%s, which the manifests do not have. Add it with suspend: true, or correct the name",

@@ -117,7 +117,7 @@ func ganttOf(r *report.Report, path *report.Path) *gantt {
 		}
 	}
 	if r.RecoveryTimeSeconds != nil && r.StartedAt != nil {
-		recoveredAt := since(r).Add(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)))
+		recoveredAt := r.Began().Add(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)))
 		g.line(s, "recovered", "recovered "+report.Seconds(*r.RecoveryTimeSeconds), recoveredAt, 28)
 	}
 	return g
@@ -136,20 +136,12 @@ func barPart(p v1beta1.Phase) report.Part {
 	return report.Part(p)
 }
 
-// since returns the start of the recovery time.
-func since(r *report.Report) time.Time {
-	if r.Retried != nil {
-		return r.Retried.StartedAt.UTC()
-	}
-	return *r.StartedAt
-}
-
 // objectiveAt returns the deadline for the recovery; zero without an objective.
 func objectiveAt(r *report.Report) time.Time {
 	if r.Objective == nil || r.StartedAt == nil || r.Operation == v1beta1.OperationTeardown {
 		return time.Time{}
 	}
-	return since(r).Add(time.Duration(r.Objective.RecoveryTimeSeconds * float64(time.Second)))
+	return r.Began().Add(time.Duration(r.Objective.RecoveryTimeSeconds * float64(time.Second)))
 }
 
 func (g *gantt) row(label string, indent int, class string) *ganttRow {

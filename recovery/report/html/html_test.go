@@ -36,7 +36,7 @@ func TestPageContent(t *testing.T) {
 		}
 	}
 	r.History = []report.Past{past("shop-rebuild-5", 150), past("shop-rebuild-6", 140)}
-	r.HoldsOverridden = []v1beta1.OverriddenHold{{Name: "fair", Reason: "the trade fair", Until: new(metav1.NewTime(reporttest.T0))}}
+	r.HoldsOverridden = []report.Hold{{Name: "fair", Reason: "the trade fair", Until: new(metav1.NewTime(reporttest.T0))}}
 	r.Schedule = &v1beta1.ScheduledTime{Name: "nightly", Nominal: "2026-11-23T09:00", Due: metav1.NewMicroTime(reporttest.T0)}
 	r.LossUnknown = "the API server did not answer"
 	r.Deviations = nil
@@ -77,10 +77,10 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	r.Operation, r.Result, r.Plan, r.Namespace, r.Run, r.Cluster, r.Reason, r.Commit, r.RenderDigest, r.RequestedBy = evil, evil, evil, evil, evil, evil, evil, evil, evil, evil
 	r.Approval.By, r.Approval.Reason = evil, evil
 	r.Schedule = &v1beta1.ScheduledTime{Name: evil, Nominal: evil}
-	r.HoldsOverridden = []v1beta1.OverriddenHold{{Name: evil, Reason: evil}}
+	r.HoldsOverridden = []report.Hold{{Name: evil, Reason: evil}}
 	r.Origin = report.Origin{From: evil, Ref: evil, SignedBy: []string{evil}}
 	r.Sources = []v1beta1.PinnedSource{{URL: evil, Chart: evil, Requested: evil, Version: evil, Digest: evil}, {Revision: evil}}
-	r.Retried = &v1beta1.RetriedRun{Name: evil, Phase: evil, StartedAt: metav1.NewMicroTime(reporttest.T0.Add(-time.Hour))}
+	r.Retried = &v1beta1.RetriedRun{Name: evil, StartedAt: metav1.NewMicroTime(reporttest.T0.Add(-time.Hour))}
 	r.Failure = &v1beta1.Failure{Phase: evil, Reason: evil, Message: evil}
 	r.Phases[0].Name, r.Phases[1].Message = evil, evil
 	o := &r.Waves[0].Objects[0]

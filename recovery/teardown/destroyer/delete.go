@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/decide"
+	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // outgoingManifests returns the cluster path of the cluster that a run deletes; nil for a failover,
@@ -47,10 +48,21 @@ func (d *Destroyer) recordDelete(ctx context.Context, o recovery.Observation) er
 	if err := d.adopt(ctx, o); err != nil {
 		return err
 	}
+	var names []string
+	var holds []report.Hold
+	for _, h := range consent.Overridden(o) {
+		names = append(names, h.Name)
+		holds = append(holds, report.Hold{Name: h.Name, Reason: h.Spec.Reason, Until: h.Spec.Until})
+	}
+	if len(holds) > 0 {
+		if err := d.History.StoreInterim(ctx, o.Run, func(r *report.Report) { r.HoldsOverridden = holds }); err != nil {
+			d.Event(o.Run, v1beta1.ReasonWarning, "the run continues, but its report lacks the reasons of the holds: %v", err)
+		}
+	}
 	return d.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		run.Status.Deletion.RequestedAt = recovery.Micro(now)
-		if overridden := consent.Overridden(o); len(overridden) > 0 {
-			run.Status.OverriddenHolds = overridden
+		if len(names) > 0 {
+			run.Status.OverriddenHolds = names
 		}
 	})
 }
