@@ -170,3 +170,8 @@ const UserAccountPrefix = "refloat-user-"
 
 // HubAccountPrefix starts the name of the ServiceAccount of a hub, and of its binding.
 const HubAccountPrefix = "refloat-hub-"
+
+// DefinedKind returns the kind that a CustomResourceDefinition defines.
+func DefinedKind(crd map[string]any) schema.GroupKind {
+	return schema.GroupKind{Group: nested.String(crd, "spec", "group"), Kind: nested.String(crd, "spec", "names", "kind")}
+}

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // EachText visits the strings in an object, in a fixed order. It decodes the data of a Secret, so callers must not
@@ -36,4 +38,16 @@ func EachText(u *unstructured.Unstructured, visit func(field func() string, text
 		}
 	}
 	walk(u.Object)
+}
+
+// SecretData returns the plain values of a Secret, from data and stringData. It omits invalid ones.
+func (o Object) SecretData() map[string]string {
+	values := map[string]string{}
+	for key, encoded := range nested.StringMap(o.Object, "data") {
+		if plain, err := base64.StdEncoding.DecodeString(strings.TrimSpace(encoded)); err == nil {
+			values[key] = string(plain)
+		}
+	}
+	maps.Copy(values, nested.StringMap(o.Object, "stringData"))
+	return values
 }

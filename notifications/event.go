@@ -4,12 +4,11 @@
 package notifications
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // EventTest is the type of the event that keys.AnnotationTest requests.
@@ -77,8 +76,7 @@ func severityOf(e Event) string {
 
 // idOf returns the ID for the values that identify an event.
 func idOf(values ...any) string {
-	sum := sha256.Sum256(fmt.Appendln(nil, values...))
-	return hex.EncodeToString(sum[:8])
+	return text.Digest(fmt.Sprintln(values...))[:16]
 }
 
 // closing returns the end of an event that is no longer current. The objects that caused it may no longer exist.

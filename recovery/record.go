@@ -1,8 +1,6 @@
 package recovery
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -36,8 +34,7 @@ func ApprovalDigest(run *v1beta1.RecoveryRun) string {
 	if err != nil {
 		return "" // cannot happen: strings and numbers always marshal
 	}
-	sum := sha256.Sum256(raw)
-	return "sha256:" + hex.EncodeToString(sum[:])
+	return "sha256:" + text.Digest(raw)
 }
 
 // The functions below record events in a run's status. They change only the given object, and the

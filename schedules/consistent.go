@@ -1,11 +1,10 @@
 package schedules
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Digest covers the fields that determine the scheduled times. When it changes, earlier times no
@@ -21,8 +20,7 @@ func Digest(spec *v1beta1.RecoveryScheduleSpec) string {
 	if spec.Drill != nil {
 		drill = spec.Drill.Cron
 	}
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q %q", spec.TimeZone, teardown, rebuild, readyBy, drill))
-	return hex.EncodeToString(sum[:8])
+	return text.Digest(fmt.Sprintf("%q %q %q %q %q", spec.TimeZone, teardown, rebuild, readyBy, drill))[:16]
 }
 
 // OnlyDrills reports whether a schedule contains neither teardowns nor rebuilds.

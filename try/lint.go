@@ -184,7 +184,7 @@ func compatible(paths []checked, guessed []string) [][]string {
 	rivals := map[string][]string{}
 	for _, same := range owners {
 		for _, p := range same {
-			if len(same) > 1 && slices.ContainsFunc(same, func(p string) bool { return slices.Contains(guessed, p) }) {
+			if len(same) > 1 && text.Overlap(same, guessed) {
 				rivals[p] = append(rivals[p], same...)
 			}
 		}
@@ -194,7 +194,7 @@ func compatible(paths []checked, guessed []string) [][]string {
 	for _, c := range paths {
 		p := c.target.Paths[0]
 		fits := func(others []string) bool {
-			return !slices.ContainsFunc(others, func(o string) bool { return slices.Contains(rivals[p], o) })
+			return !text.Overlap(others, rivals[p])
 		}
 		switch i := slices.IndexFunc(clusters, fits); {
 		case rivals[p] == nil:

@@ -12,7 +12,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -133,9 +132,7 @@ func overrides(objects []manifests.Object) (list []v1beta1.DrillOverride, omitte
 	defined := map[schema.GroupKind]bool{}
 	for _, o := range objects {
 		if o.GetKind() == "CustomResourceDefinition" {
-			group, _, _ := unstructured.NestedString(o.Object, "spec", "group")
-			kind, _, _ := unstructured.NestedString(o.Object, "spec", "names", "kind")
-			defined[schema.GroupKind{Group: group, Kind: kind}] = true
+			defined[manifests.DefinedKind(o.Object)] = true
 		}
 	}
 	for _, o := range objects {

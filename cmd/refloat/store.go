@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/refloat-dev/refloat/deploy"
+	"github.com/refloat-dev/refloat/internal/atomicfile"
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -161,19 +162,12 @@ func writeOnce(file string, content []byte) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 		return err
 	}
-	next, err := os.CreateTemp(filepath.Dir(file), ".next-")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(next.Name())
-	_, err = next.Write(content)
-	if err = errors.Join(err, next.Sync(), next.Close()); err != nil {
-		return err
-	}
-	if err := os.Link(next.Name(), file); err == nil || errors.Is(err, fs.ErrExist) {
-		return nil
-	}
-	return os.Rename(next.Name(), file) // some network file systems have no links
+	return atomicfile.Write(file, content, func(from, to string) error {
+		if err := os.Link(from, to); err == nil || errors.Is(err, fs.ErrExist) {
+			return nil
+		}
+		return os.Rename(from, to) // some network file systems have no links
+	})
 }
 
 // storeKeyCommand copies the key out of the pod. Its image has neither cat nor the tar that kubectl cp needs.

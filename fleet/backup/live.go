@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // Live is a copy of a management cluster that runs. It has no client, so a drill cannot write there.
@@ -50,7 +50,7 @@ func (l *Live) Definitions(b *Backup) ([]*apiextensionsv1.CustomResourceDefiniti
 	}
 	var copies []*apiextensionsv1.CustomResourceDefinition
 	for _, o := range l.definitions {
-		kind := schema.GroupKind{Group: nested.String(o.Object, "spec", "group"), Kind: nested.String(o.Object, "spec", "names", "kind")}
+		kind := manifests.DefinedKind(o.Object)
 		if !used[kind] && kind.Group != clusterKind.Group { // the check also reads kinds without objects
 			continue
 		}

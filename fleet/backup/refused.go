@@ -12,6 +12,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // keyRefused is the key in the progress of a restore with the namespaces that are incomplete.
@@ -59,7 +61,7 @@ func refused(err error) bool {
 	refusing := []int32{http.StatusBadRequest, http.StatusForbidden, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity}
 	// The API server passes on the size limit of etcd without a reason.
 	return ok && (slices.Contains(refusing, status.ErrStatus.Code) ||
-		strings.Contains(status.ErrStatus.Message, "too large") || strings.Contains(status.ErrStatus.Message, "larger than max"))
+		text.ContainsAny(status.ErrStatus.Message, "too large", "larger than max"))
 }
 
 // result returns a note for each run that was left out, and ErrIncomplete with its causes, or nil. Notes

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 const (
@@ -123,7 +124,7 @@ func (m *Management) kinds(ctx context.Context) (kinds, error) {
 		k[builtIn.WithVersion("v1")] = false
 	}
 	for _, d := range definitions {
-		kind := schema.GroupKind{Group: nested.String(d.Object, "spec", "group"), Kind: nested.String(d.Object, "spec", "names", "kind")}
+		kind := manifests.DefinedKind(d.Object)
 		read, all := wanted(kind, d.GetLabels())
 		if !read {
 			continue

@@ -11,6 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/internal/watchcache"
 )
@@ -108,7 +109,7 @@ func (v *visit) signIn(secret, next string) error {
 	v.setCookie(secretCookie, secret)
 	v.dropCookie(namespaceCookie)
 	// Any other target could lead to another site.
-	known := strings.HasPrefix(next, "/plans/") || strings.HasPrefix(next, "/runs/")
+	known := text.HasAnyPrefix(next, "/plans/", "/runs/")
 	if !known || strings.ContainsAny(next, `\%`) || strings.Contains(next, "..") {
 		next = "/"
 	}

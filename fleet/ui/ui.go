@@ -7,10 +7,8 @@ package ui
 
 import (
 	"context"
-	"crypto/sha256"
 	"crypto/subtle"
 	"embed"
-	"encoding/hex"
 	"errors"
 	"html/template"
 	"net"
@@ -27,6 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/fleet/status"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 //go:embed static templates
@@ -113,8 +112,7 @@ func (s *site) preload(ctx context.Context, secret string) {
 // rootOf returns the secret path of a Local page. Browsers send a cookie to every port of a host,
 // so only its path keeps it from the servers of other users. The path does not reveal the key.
 func rootOf(key string) string {
-	sum := sha256.Sum256([]byte("path " + key))
-	return "/" + hex.EncodeToString(sum[:16])
+	return "/" + text.Digest("path " + key)[:32]
 }
 
 // onlyUnder serves a page under a secret path. Other requests get an answer without that path.

@@ -22,6 +22,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"time"
+
+	"github.com/refloat-dev/refloat/internal/atomicfile"
 )
 
 const (
@@ -107,15 +109,11 @@ func write(file string, content any, place func(from, to string) error) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 		return err
 	}
-	f, err := os.CreateTemp(filepath.Dir(file), ".new-")
+	raw, err := json.Marshal(content)
 	if err != nil {
 		return err
 	}
-	defer os.Remove(f.Name())
-	if err := errors.Join(json.NewEncoder(f).Encode(content), f.Close()); err != nil {
-		return err
-	}
-	return place(f.Name(), file)
+	return atomicfile.Write(file, raw, place)
 }
 
 func (s *State) address() string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(s.Port)) }

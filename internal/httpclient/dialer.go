@@ -102,7 +102,7 @@ func (d *Dialer) Proxy(request *http.Request) (*url.URL, error) {
 	if d.proxies == nil {
 		d.proxies = map[string]bool{}
 	}
-	d.proxies[hostPort(proxy)] = true
+	d.proxies[HostPort(proxy)] = true
 	d.mu.Unlock()
 	return proxy, d.checkLiteral(request.URL)
 }
@@ -120,7 +120,8 @@ func (d *Dialer) checkLiteral(to *url.URL) error {
 
 var standardPorts = map[string]string{"http": "80", "https": "443", "socks5": "1080", "socks5h": "1080"}
 
-func hostPort(u *url.URL) string {
+// HostPort returns the host and port of a URL. The port defaults to that of the scheme.
+func HostPort(u *url.URL) string {
 	port := u.Port()
 	if port == "" {
 		port = standardPorts[u.Scheme]

@@ -74,3 +74,22 @@ func StringMap(m map[string]any, path ...string) map[string]string {
 	}
 	return out
 }
+
+// ConvertLeaves returns a deep copy of a tree of maps and lists, in which all other values are converted.
+func ConvertLeaves(tree any, convert func(any) any) any {
+	switch node := tree.(type) {
+	case map[string]any:
+		out := make(map[string]any, len(node))
+		for key, child := range node {
+			out[key] = ConvertLeaves(child, convert)
+		}
+		return out
+	case []any:
+		out := make([]any, len(node))
+		for i, child := range node {
+			out[i] = ConvertLeaves(child, convert)
+		}
+		return out
+	}
+	return convert(tree)
+}

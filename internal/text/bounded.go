@@ -11,6 +11,11 @@ func Bounded(name string, limit int) string {
 	if len(name) <= limit {
 		return name
 	}
-	sum := sha256.Sum256([]byte(name))
-	return strings.TrimRight(name[:limit-9], "-.") + "-" + hex.EncodeToString(sum[:4])
+	return strings.TrimRight(name[:limit-9], "-.") + "-" + Digest(name)[:8]
+}
+
+// Digest returns the SHA-256 of content in 64 hexadecimal digits.
+func Digest[T string | []byte](content T) string {
+	sum := sha256.Sum256([]byte(content))
+	return hex.EncodeToString(sum[:])
 }

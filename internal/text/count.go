@@ -20,3 +20,11 @@ func List(items []string, limit int, separator string) string {
 	}
 	return fmt.Sprintf("%s and %d more", strings.Join(items[:limit], separator), len(items)-limit)
 }
+
+// First returns the first items, at most limit, and then one that counts the others: "and 3 more".
+func First(items []string, limit int) []string {
+	if len(items) <= limit {
+		return items
+	}
+	return append(items[:limit:limit], fmt.Sprintf("and %d more", len(items)-limit))
+}

@@ -3,7 +3,6 @@ package apply
 import (
 	"context"
 	"errors"
-	"fmt"
 	"math/rand/v2"
 	"strings"
 	"time"
@@ -104,10 +103,10 @@ type ObjectResult struct {
 	Failed bool
 	// Optional objects can fail without ending the run.
 	Optional bool
-	// ReleasedAt is when the last gate of the object opened. StartedAt is the first attempt.
+	// StartedAt is the first attempt.
 	// AppliedAt is the response of the API server. ReadyAt is when the object was first
 	// healthy, or known to be not provable.
-	ReleasedAt, StartedAt, AppliedAt, ReadyAt time.Time
+	StartedAt, AppliedAt, ReadyAt time.Time
 	// Attempts counts the writes.
 	Attempts int
 	// Adopted is true if an earlier process of the run, or an earlier run with the same
@@ -135,13 +134,10 @@ const maxNamed = 10
 
 func (e *Error) Error() string {
 	var parts []string
-	for _, f := range e.Failed[:min(len(e.Failed), maxNamed)] {
+	for _, f := range e.Failed {
 		parts = append(parts, f.Origin.Describe(f.ID.String())+": "+f.Message)
 	}
-	if more := len(e.Failed) - maxNamed; more > 0 {
-		parts = append(parts, fmt.Sprintf("and %d more", more))
-	}
-	message := strings.Join(parts, "; ")
+	message := strings.Join(text.First(parts, maxNamed), "; ")
 	if e.Skipped > 0 {
 		message += "; not applied: " + text.Count(e.Skipped, "other object")
 	}

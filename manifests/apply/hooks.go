@@ -2,8 +2,6 @@ package apply
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -15,8 +13,10 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -47,7 +47,7 @@ func once(object manifests.Object) bool {
 // Job. It must stay until those are done.
 func supportsHook(object manifests.Object) bool {
 	id, hook := object.ID(), rulesOf(object).Hook
-	return hook != nil && hook.DeleteSucceeded && id.GroupKind() != (schema.GroupKind{Group: "batch", Kind: "Job"}) &&
+	return hook != nil && hook.DeleteSucceeded && id.GroupKind() != (index.Job) &&
 		id.GroupKind() != (schema.GroupKind{Kind: "Pod"})
 }
 
@@ -72,8 +72,7 @@ func recordKey(object manifests.Object) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("encode the object: %w", err)
 	}
-	sum := sha256.Sum256(append([]byte(object.ID().String()+"\n"), content...))
-	return hex.EncodeToString(sum[:]), nil
+	return text.Digest(append([]byte(object.ID().String()+"\n"), content...)), nil
 }
 
 // retirement describes what to do with an object that has finished its work.

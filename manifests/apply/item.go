@@ -38,8 +38,8 @@ type item struct {
 	create  bool
 	refusal string
 
-	attempts                                  int
-	releasedAt, startedAt, appliedAt, readyAt time.Time
+	attempts                      int
+	startedAt, appliedAt, readyAt time.Time
 	// due is when a delayed object is sent again. deadline is its timeout. suspectAt is when
 	// the pods of a workload are checked if it is not ready.
 	due, deadline, suspectAt time.Time

@@ -6,6 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // probed reports whether the API server serves all versions of a new kind. served is false if
@@ -16,8 +17,7 @@ type probed struct {
 }
 
 func isDefinition(o manifests.Object) bool {
-	id := o.ID()
-	return id.Kind == "CustomResourceDefinition" && id.Group == "apiextensions.k8s.io"
+	return o.ID().GroupKind() == index.CRD
 }
 
 // probe checks whether the API server serves a kind after its definition is established.

@@ -179,7 +179,7 @@ func (r *reporter) resultOf(i int) ObjectResult {
 	out := ObjectResult{
 		ID: n.Object.ID(), Origin: n.Object.Origin, Wave: n.Wave,
 		Status: it.seen.Status, Message: it.seen.Message, Cause: it.cause(), Failed: it.failed, Optional: r.run.rules(i).Optional,
-		ReleasedAt: it.releasedAt, StartedAt: it.startedAt, AppliedAt: it.appliedAt, ReadyAt: it.readyAt,
+		StartedAt: it.startedAt, AppliedAt: it.appliedAt, ReadyAt: it.readyAt,
 		Attempts: it.attempts, Rejection: it.rejection, Adopted: it.adopted, Created: it.refusal != "" && it.phase == applied,
 	}
 	if out.Status == health.NotProvable {

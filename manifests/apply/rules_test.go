@@ -147,7 +147,7 @@ func TestOptionalObjectsMayFail(t *testing.T) {
 			t.Errorf("%s: %+v", name, x)
 		}
 	}
-	if x := got["next"]; x.Status != health.Healthy || x.Optional || x.ReleasedAt.IsZero() || x.StartedAt.Before(x.ReleasedAt) {
+	if x := got["next"]; x.Status != health.Healthy || x.Optional || x.StartedAt.IsZero() {
 		t.Errorf("next: %+v", x)
 	}
 	if last.GivenUp != 2 || last.Healthy != 2 || last.Wave != 0 {

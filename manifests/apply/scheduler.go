@@ -16,9 +16,7 @@ import (
 type scheduler struct {
 	graph *order.Graph
 	nodes []schedNode
-	queue readyQueue
-	// onRelease is optional. It is called for each object when its last gate opens.
-	onRelease func(i int)
+	queue minHeap[queued]
 }
 
 type schedNode struct {
@@ -139,9 +137,6 @@ func (s *scheduler) release(i int) {
 	}
 	s.nodes[i].released = true
 	if !s.graph.Nodes[i].Virtual() {
-		if s.onRelease != nil {
-			s.onRelease(i)
-		}
 		heap.Push(&s.queue, queued{node: i, weight: s.nodes[i].weight})
 		return
 	}
@@ -219,21 +214,10 @@ func (s *scheduler) unmet(i int) (order.Edge, bool) {
 
 type queued struct{ node, weight int }
 
-// readyQueue is a heap: the longest chain first, then the order of the graph.
-type readyQueue []queued
-
-func (q readyQueue) Len() int { return len(q) }
-func (q readyQueue) Less(i, j int) bool {
-	if q[i].weight != q[j].weight {
-		return q[i].weight > q[j].weight
+// before puts the longest chain first, and then follows the order of the graph.
+func (q queued) before(other queued) bool {
+	if q.weight != other.weight {
+		return q.weight > other.weight
 	}
-	return q[i].node < q[j].node
-}
-func (q readyQueue) Swap(i, j int) { q[i], q[j] = q[j], q[i] }
-func (q *readyQueue) Push(x any)   { *q = append(*q, x.(queued)) }
-func (q *readyQueue) Pop() any {
-	last := len(*q) - 1
-	x := (*q)[last]
-	*q = (*q)[:last]
-	return x
+	return q.node < other.node
 }

@@ -7,12 +7,14 @@ import (
 
 // timers is a heap of times at which an item may be due. Outdated entries are not removed, so
 // the caller of pop must check the item.
-type timers struct{ heap timerHeap }
+type timers struct{ heap minHeap[timerEntry] }
 
 type timerEntry struct {
 	at   time.Time
 	item int
 }
+
+func (e timerEntry) before(other timerEntry) bool { return e.at.Before(other.at) }
 
 func (t *timers) add(at time.Time, item int) { heap.Push(&t.heap, timerEntry{at: at, item: item}) }
 
@@ -29,17 +31,4 @@ func (t *timers) pop(now time.Time) (int, bool) {
 		return 0, false
 	}
 	return heap.Pop(&t.heap).(timerEntry).item, true
-}
-
-type timerHeap []timerEntry
-
-func (h timerHeap) Len() int           { return len(h) }
-func (h timerHeap) Less(i, j int) bool { return h[i].at.Before(h[j].at) }
-func (h timerHeap) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
-func (h *timerHeap) Push(x any)        { *h = append(*h, x.(timerEntry)) }
-func (h *timerHeap) Pop() any {
-	last := len(*h) - 1
-	x := (*h)[last]
-	*h = (*h)[:last]
-	return x
 }

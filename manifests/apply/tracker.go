@@ -54,12 +54,6 @@ func newTracker(to *target, sched *scheduler) *tracker {
 // start takes over the adopted objects and opens their gates.
 func (t *tracker) start(ctx context.Context, w *watcher) {
 	now := t.Clock.Now()
-	t.sched.onRelease = func(i int) { t.items[i].releasedAt = t.Clock.Now() }
-	for i := range t.items {
-		if t.sched.nodes[i].released {
-			t.items[i].releasedAt = now
-		}
-	}
 	for i := range t.items {
 		it := &t.items[i]
 		object := t.objects[i]

@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 )
 
@@ -155,10 +156,10 @@ var ambiguous = []string{
 
 func judgeForbidden(s metav1.Status) verdict {
 	terminating := apierrors.HasStatusCause(&apierrors.StatusError{ErrStatus: s}, "NamespaceTerminating")
-	if terminating || containsAny(s.Message, transient) {
+	if terminating || text.ContainsAny(s.Message, transient...) {
 		return verdict{action: retry}
 	}
-	if containsAny(s.Message, ambiguous) {
+	if text.ContainsAny(s.Message, ambiguous...) {
 		return verdict{action: retry, within: briefly}
 	}
 	return verdict{action: fail}
@@ -178,22 +179,13 @@ func judgeServerError(s metav1.Status) verdict {
 		// limit of etcd. After a plain create, the API server omits these names if they are too
 		// large.
 		return verdict{action: fallBack}
-	case containsAny(s.Message, schemaRefusals):
+	case text.ContainsAny(s.Message, schemaRefusals...):
 		return verdict{action: fail}
 	case strings.Contains(s.Message, "failed calling webhook"), strings.Contains(s.Message, "failed to call webhook"),
 		strings.Contains(s.Message, "conversion webhook"):
 		return verdict{action: retry}
 	}
 	return verdict{action: retry, overloaded: true}
-}
-
-func containsAny(s string, parts []string) bool {
-	for _, p := range parts {
-		if strings.Contains(s, p) {
-			return true
-		}
-	}
-	return false
 }
 
 const (

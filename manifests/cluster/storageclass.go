@@ -7,6 +7,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // StorageClasses records which storage classes bind a claim only when a pod uses it. Without
@@ -25,7 +27,7 @@ const defaultClass = "storageclass.kubernetes.io/is-default-class"
 
 // Learn adds a StorageClass.
 func (s *StorageClasses) Learn(class *unstructured.Unstructured) {
-	mode, _, _ := unstructured.NestedString(class.Object, "volumeBindingMode")
+	mode := nested.String(class.Object, "volumeBindingMode")
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.waits == nil {

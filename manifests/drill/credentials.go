@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -52,7 +53,7 @@ var audiences = []string{"sts.amazonaws.com", "api://AzureADTokenExchange", "iam
 func isCredentialName(name string) bool {
 	name = strings.ReplaceAll(strings.ToLower(name), "-", "_")
 	return slices.Contains(secretNames, name) ||
-		slices.ContainsFunc(secretPrefixes, func(p string) bool { return strings.HasPrefix(name, p) })
+		text.HasAnyPrefix(name, secretPrefixes...)
 }
 
 // isCredentialKey reports whether a key of a Secret is typical for cloud credentials.
@@ -117,7 +118,7 @@ func credentialsInSpec(w *workload) string {
 	for _, v := range nested.Maps(w.pod, "volumes") {
 		for _, source := range nested.Maps(v, "projected", "sources") {
 			audience := nested.String(source, "serviceAccountToken", "audience")
-			if slices.ContainsFunc(audiences, func(a string) bool { return strings.Contains(audience, a) }) {
+			if text.ContainsAny(audience, audiences...) {
 				return fmt.Sprintf("has a cloud identity through a token for %s in volume %s", audience, nested.String(v, "name"))
 			}
 		}

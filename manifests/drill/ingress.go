@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -29,7 +30,7 @@ func cloudAnnotations(p *kinds.Product) []string { return p.LoadBalancers.Annota
 const classAnnotation = "kubernetes.io/ingress.class"
 
 func beginsWith(prefixes func(*kinds.Product) []string, s string) bool {
-	return slices.ContainsFunc(kinds.Collect(prefixes), func(p string) bool { return strings.HasPrefix(s, p) })
+	return text.HasAnyPrefix(s, kinds.Collect(prefixes)...)
 }
 
 // uncloud removes the annotations of cloud load balancers and reports whether there were any.

@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -178,11 +179,8 @@ type RefusedError struct{ Refusals []Refusal }
 func (e *RefusedError) Error() string {
 	const most = 5
 	var parts []string
-	for _, r := range e.Refusals[:min(len(e.Refusals), most)] {
+	for _, r := range e.Refusals {
 		parts = append(parts, r.String())
 	}
-	if more := len(e.Refusals) - most; more > 0 {
-		parts = append(parts, fmt.Sprintf("and %d more", more))
-	}
-	return strings.Join(parts, "; ")
+	return strings.Join(text.First(parts, most), "; ")
 }

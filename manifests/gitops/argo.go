@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -173,12 +174,12 @@ func settingsObjects(s *state, namespace string) []manifests.Object {
 
 func allSettings(s *state) []manifests.Object {
 	var all []manifests.Object
-	for _, o := range s.List(schema.GroupKind{Kind: "ConfigMap"}) {
+	for _, o := range s.List(index.ConfigMap) {
 		if slices.Contains([]string{argocd.SettingsName, "argocd-cmd-params-cm", knownHostsName, tlsCertsName}, o.GetName()) {
 			all = append(all, o)
 		}
 	}
-	for _, o := range s.List(schema.GroupKind{Kind: "Secret"}) {
+	for _, o := range s.List(index.Secret) {
 		if o.GetLabels()[secretType] != "" {
 			all = append(all, o)
 		}

@@ -69,5 +69,5 @@ func (w partialDecryptor) opened(objects []manifests.Object) error {
 			faults = append(faults, err)
 		}
 	}
-	return joined(faults)
+	return render.JoinFirst(faults)
 }

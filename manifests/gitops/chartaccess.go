@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net"
 	"net/url"
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
@@ -35,7 +35,7 @@ func (m Mirror) Check() error {
 	switch {
 	case !ok || to.RawQuery != "":
 		return fmt.Errorf("the mirror of %s must be an https, http or oci address without credentials", m.From)
-	case to.Scheme == "http" && !loopback(to):
+	case to.Scheme == "http" && !imagemirror.IsLoopback(to.Hostname()):
 		return fmt.Errorf("the mirror of %s must use https; http is only allowed for localhost", m.From)
 	case from.Scheme == "oci" && to.Scheme != "oci":
 		return fmt.Errorf("the mirror of %s must be an oci address too", m.From)
@@ -49,12 +49,6 @@ func (m Mirror) Check() error {
 func chartAddress(text string) (*url.URL, bool) {
 	u, err := url.Parse(text)
 	return u, err == nil && u.Host != "" && u.User == nil && slices.Contains([]string{"https", "http", "oci"}, u.Scheme)
-}
-
-func loopback(u *url.URL) bool {
-	host := u.Hostname()
-	ip := net.ParseIP(host)
-	return host == "localhost" || ip != nil && ip.IsLoopback()
 }
 
 // redirected replaces the repository by its mirror, if there is one.
@@ -72,7 +66,7 @@ func redirected(ref helm.Ref, mirrors []Mirror) (helm.Ref, error) {
 	if err != nil {
 		return ref, fmt.Errorf("the mirror of %s does not give a valid URL for %s", best.From, withoutCredentials(ref.Repository))
 	}
-	ref.PlainHTTP = to.Scheme == "oci" && loopback(to)
+	ref.PlainHTTP = to.Scheme == "oci" && imagemirror.IsLoopback(to.Hostname())
 	ref.PassCredentials = false
 	ref.Auth, err = authOf(ref.Repository, best.Credentials, nil)
 	return ref, err

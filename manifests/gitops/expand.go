@@ -21,6 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -273,7 +274,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	if elsewhere != nil {
 		d.warn(elsewhere.Warnings()...)
 	}
-	hidden := private(opened, d.given[:len(o.BootstrapSecrets)], d.state.List(schema.GroupKind{Kind: "Secret"}))
+	hidden := private(opened, d.given[:len(o.BootstrapSecrets)], d.state.List(index.Secret))
 	if err := d.delegate(ctx); err != nil {
 		return nil, hidden.ScrubError(err)
 	}

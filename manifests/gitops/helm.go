@@ -203,17 +203,3 @@ func (r *argoRenderer) opened(name string, text []byte) ([]byte, error) {
 	r.redact = append(r.redact, redact.In(plain)...)
 	return plain, nil
 }
-
-// secretData returns the values of a Secret, from data and stringData.
-func secretData(o manifests.Object) map[string]string {
-	out := map[string]string{}
-	for _, field := range []string{"data", "stringData"} {
-		entries, _ := o.Object[field].(map[string]any)
-		for key, v := range entries {
-			if text, ok := decoded(field, v); ok {
-				out[key] = text
-			}
-		}
-	}
-	return out
-}

@@ -108,11 +108,11 @@ func (f loginFinder) fluxLogins() (all []Login) {
 		if name := nested.String(spec, "secretRef", "name"); name != "" {
 			l.Secret = manifests.ID{Kind: "Secret", Namespace: o.GetNamespace(), Name: name}
 			secret, found := f.cluster.state.Get(l.Secret)
-			if !found || render.Sealed(secret.Object) || hasAny(secretData(secret), foreignInFlux) {
+			if !found || render.Sealed(secret.Object) || hasAny(secret.SecretData(), foreignInFlux) {
 				continue
 			}
 			data := map[string][]byte{}
-			for key, value := range secretData(secret) {
+			for key, value := range secret.SecretData() {
 				data[key] = []byte(value)
 			}
 			l.Auth = source.AuthFrom(data)

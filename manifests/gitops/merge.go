@@ -8,12 +8,11 @@ import (
 	"fmt"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -78,7 +77,7 @@ func (m *merger) merged(static []manifests.Object) ([]manifests.Object, error) {
 			faults = append(faults, err)
 		}
 	}
-	return kept, joined(faults)
+	return kept, render.JoinFirst(faults)
 }
 
 func (p *planned) implied() []manifests.Object {
@@ -192,7 +191,7 @@ func (m *merger) applicable(objects []manifests.Object, last attempts) []manifes
 		if t := m.tools.owner(gk); t != nil && !m.cluster.known(gk) && !awaited {
 			why := fmt.Sprintf("because the manifests do not install %[1]s; "+
 				"the workloads are applied, but the new cluster will not sync from Git until you add %[1]s", t.name())
-			if t.name() == flux.Tool && m.cluster.known(schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}) {
+			if t.name() == flux.Tool && m.cluster.known(index.FluxKustomization) {
 				why = "because the Flux in the manifests has no controller for this kind; " +
 					"add it (for images: flux bootstrap --components-extra=image-reflector-controller,image-automation-controller)"
 			}
@@ -273,7 +272,7 @@ func (m *merger) forPath(p *planned, rendered []manifests.Object) []manifests.Ob
 // withManagedNamespaces adds the namespaces that ArtifactGenerators create, unless the objects have
 // them. Each belongs to the unit of its generator.
 func (m *merger) withManagedNamespaces(ctx context.Context, objects []manifests.Object) []manifests.Object {
-	t, _ := m.tools.tool(schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}).(fluxTool)
+	t, _ := m.tools.tool(index.FluxKustomization).(fluxTool)
 	for _, o := range slices.Clone(objects) {
 		if o.ID().GroupKind() != flux.GeneratorKind {
 			continue
@@ -320,8 +319,8 @@ func (m *merger) ownInstallation(p *planned, o manifests.Object) bool {
 	}
 	switch id := o.ID(); id.GroupKind() {
 	case render.CRDKind:
-		return reader.owns(render.DefinedKind(o))
-	case schema.GroupKind{Kind: "Namespace"}:
+		return reader.owns(manifests.DefinedKind(o.Object))
+	case index.Namespace:
 		argo, isArgo := reader.(*argoTool)
 		return isArgo && id.Name == argo.home(m.cluster.state)
 	}

@@ -1,10 +1,8 @@
 package gitops
 
 import (
-	"errors"
-	"fmt"
-
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // problems collects what does not end an expansion.
@@ -22,18 +20,8 @@ func (p *problems) warn(messages ...string) {
 // tolerated returns the faults as an error. In mode Lint, it adds them to the result instead.
 func (p *problems) tolerated(faults []error) error {
 	if !p.lint {
-		return joined(faults)
+		return render.JoinFirst(faults)
 	}
 	p.faults = append(p.faults, faults...)
 	return nil
-}
-
-// shownErrors limits how many faults one error lists.
-const shownErrors = 10
-
-func joined(faults []error) error {
-	if more := len(faults) - shownErrors; more > 0 {
-		faults = append(faults[:shownErrors:shownErrors], fmt.Errorf("and %d more", more))
-	}
-	return errors.Join(faults...)
 }

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
@@ -65,7 +66,7 @@ func (t *argoTool) adopt(s *state) {
 // atHand reports whether a repository is on this machine or has a mirror. It can then be read, so
 // there is no need to guess.
 func (r *argoRenderer) atHand(address string) bool {
-	if u, err := url.Parse(address); err == nil && (u.Scheme == "file" || loopback(u)) || filepath.IsAbs(address) {
+	if u, err := url.Parse(address); err == nil && (u.Scheme == "file" || imagemirror.IsLoopback(u.Hostname())) || filepath.IsAbs(address) {
 		return true
 	}
 	mirror, _ := bestMirror(r.options.Helm.Mirrors, address)
@@ -160,7 +161,7 @@ func credentialsOf(objects []manifests.Object) []credential {
 		if o.GetKind() != "Secret" || kind != "repository" && kind != "repo-creds" {
 			continue
 		}
-		data := secretData(o)
+		data := o.SecretData()
 		if data["url"] != "" {
 			all = append(all, credential{secret: o.ID(), url: data["url"], prefix: kind == "repo-creds", data: data})
 		}

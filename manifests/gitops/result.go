@@ -109,7 +109,7 @@ func (d *driver) nothing(skipped []Skipped) error {
 		message = skipped[0].Reason
 	}
 	if warned := manifests.Lines(manifests.SortedWarnings(d.warnings)); len(warned) > 0 { // they explain why definitions declare nothing
-		message += "; " + strings.Join(warned[:min(len(warned), shownErrors)], "; ")
+		message += "; " + strings.Join(warned[:min(len(warned), render.ShownErrors)], "; ")
 	}
 	return fmt.Errorf("path %q has no objects to apply: %s", d.paths[0].Name, message)
 }

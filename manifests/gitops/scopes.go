@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -75,7 +76,7 @@ func (c clusterKinds) wide(gk schema.GroupKind) bool {
 
 // ordinary reports whether the object is a namespace that every cluster has.
 func (c clusterKinds) ordinary(id manifests.ID) bool {
-	return id.GroupKind() == schema.GroupKind{Kind: "Namespace"} &&
+	return id.GroupKind() == index.Namespace &&
 		(builtin.Namespace(id.Name) || openshift.Namespace(id.Name) && openshift.Declared(c.given))
 }
 

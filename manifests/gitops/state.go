@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -93,7 +92,7 @@ func (s *state) define(o manifests.Object) {
 	if o.ID().GroupKind() != render.CRDKind {
 		return
 	}
-	s.scopes[render.DefinedKind(o)] = nested.String(o.Object, "spec", "scope") == "Namespaced"
+	s.scopes[manifests.DefinedKind(o.Object)] = nested.String(o.Object, "spec", "scope") == "Namespaced"
 }
 
 // namespaced reports whether a kind is namespaced. It returns false for unknown kinds.
@@ -134,16 +133,6 @@ func dataObject(s BootstrapSecret) *unstructured.Unstructured {
 	u.SetLabels(s.Labels)
 	u.SetAnnotations(s.Annotations)
 	return u
-}
-
-// decoded returns the plain text of one value of a Secret.
-func decoded(field string, value any) (string, bool) {
-	text, ok := value.(string)
-	if !ok || field != "data" {
-		return text, ok
-	}
-	plain, err := base64.StdEncoding.DecodeString(strings.TrimSpace(text))
-	return string(plain), err == nil
 }
 
 // unread warns about objects from which an operator on the cluster creates others that no rendering

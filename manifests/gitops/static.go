@@ -30,7 +30,7 @@ func ruled(objects []manifests.Object, commit string) (warnings []string, err er
 		}
 	}
 	if len(faults) > 0 {
-		return nil, joined(faults)
+		return nil, render.JoinFirst(faults)
 	}
 	return append(warnings, leftAlone(objects)...), twice(objects)
 }

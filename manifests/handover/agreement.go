@@ -21,8 +21,6 @@ const sourceGroup = "source.toolkit.fluxcd.io"
 var (
 	applicationKind    = schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplication}
 	applicationSetKind = schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplicationSet}
-	kustomizationKind  = schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
-	helmReleaseKind    = schema.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
 	fluxInstanceKind   = schema.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
 )
 

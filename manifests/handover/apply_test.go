@@ -24,12 +24,14 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
 var (
 	withFlux        = []string{"tools", "flux"}
+	helmReleaseKind = schema.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
 	helmReleases    = schema.GroupVersionResource{Group: helmReleaseKind.Group, Version: "v2", Resource: "helmreleases"}
 	fluxInstances   = schema.GroupVersionResource{Group: fluxInstanceKind.Group, Version: "v1", Resource: "fluxinstances"}
 	gitRepositories = schema.GroupVersionResource{Group: sourceGroup, Version: "v1", Resource: "gitrepositories"}
@@ -337,7 +339,7 @@ func TestFluxOperator(t *testing.T) {
 // Without an inventory, Flux would never prune what the commit of the release has removed.
 func TestInventoryOfSuspendedKustomization(t *testing.T) {
 	must(t, applyAlone(t.Context(), planOf(t, "pruned", []string{"tools", "sync"}), plane.Config))
-	kustomizations := schema.GroupVersionResource{Group: kustomizationKind.Group, Version: "v1", Resource: "kustomizations"}
+	kustomizations := schema.GroupVersionResource{Group: index.FluxKustomization.Group, Version: "v1", Resource: "kustomizations"}
 	u, err := in(kustomizations, "pruned").Get(t.Context(), "plain", metav1.GetOptions{})
 	must(t, err)
 	if entries := nested.Maps(u.Object, "status", "inventory", "entries"); len(entries) != 1 || entries[0]["id"] != "pruned_plain__ConfigMap" {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // cutOff returns the sources that Flux does not fetch, and all objects of Flux that wait for one of them.
@@ -44,8 +45,8 @@ func (l live) waiting() map[manifests.ID][]manifests.ID {
 		for _, needed := range append(sourcesOf(u), dependenciesOf(u)...) {
 			all[needed] = append(all[needed], id)
 		}
-		group, labels := kustomizationKind.Group, u.GetLabels()
-		parent := manifests.ID{Group: group, Kind: kustomizationKind.Kind, Namespace: labels[group+"/namespace"], Name: labels[group+"/name"]}
+		group, labels := index.FluxKustomization.Group, u.GetLabels()
+		parent := manifests.NewID(index.FluxKustomization, labels[group+"/namespace"], labels[group+"/name"])
 		if l[parent] != nil && checksHealth(l[parent]) {
 			all[id] = append(all[id], parent)
 		}

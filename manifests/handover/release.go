@@ -19,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
@@ -63,7 +64,7 @@ func (r *releases) before(ctx context.Context, c *cluster.Client, o manifests.Ob
 	switch h, isRelease := r.ofFlux[o.ID()]; {
 	case isRelease:
 		err = r.prepareHelmRelease(ctx, c, h, o, resource)
-	case o.ID().GroupKind() == kustomizationKind && r.suspended:
+	case o.ID().GroupKind() == index.FluxKustomization && r.suspended:
 		err = r.prepareKustomization(ctx, c, o, resource)
 	case o.ID().GroupKind() == fluxInstanceKind:
 		err = r.prepareFluxInstance(ctx, c, o, resource)

@@ -6,6 +6,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // ExternalType is the type of a resource outside of the cluster.
@@ -69,7 +71,7 @@ func ExternalOf(gk schema.GroupKind, categories []string) *ExternalKind {
 		}
 		matches := e.matches(gk)
 		if wanted := e.External.Categories; len(wanted) > 0 && len(categories) > 0 {
-			matches = slices.ContainsFunc(wanted, func(c string) bool { return slices.Contains(categories, c) })
+			matches = text.Overlap(wanted, categories)
 		}
 		if matches {
 			return &ExternalKind{GroupKind: gk, External: e.External}

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -124,7 +125,7 @@ type Derivation struct {
 
 // Applies reports whether the case applies to an object. exists tells which objects the cluster has.
 func (d Derivation) Applies(m Metadata, exists func(manifests.ID) bool) bool {
-	if len(d.By) > 0 && !slices.ContainsFunc(d.By, func(manager string) bool { return slices.Contains(m.Managers, manager) }) {
+	if len(d.By) > 0 && !text.Overlap(d.By, m.Managers) {
 		return false
 	}
 	if d.From != nil {

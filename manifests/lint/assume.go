@@ -71,7 +71,7 @@ func neededKey(c *checker, f Finding) Need {
 		return someSOPSKey
 	case f.Rule == "sealed-secrets-key" && f.Subject == sealedSecretsName:
 		return Need{What: "the key of Sealed Secrets from the present cluster", Key: true}
-	case f.Rule == "missing-secret" && slices.ContainsFunc(c.OfKind(fluxKind), decrypts):
+	case f.Rule == "missing-secret" && slices.ContainsFunc(c.OfKind(index.FluxKustomization), decrypts):
 		need := object(f.missing, "with the key for SOPS")
 		need.Key = slices.ContainsFunc(c.Items, func(it *item) bool { return it.Raw["sops"] != nil })
 		return need
@@ -131,7 +131,7 @@ func readsRoot(c *checker, secret manifests.ID) bool {
 
 // rootSource reports whether a source is that of flux bootstrap, or of a Kustomization that syncs a state path.
 func rootSource(c *checker, source *item) bool {
-	return source.ID.Name == flux.Bootstrap || slices.ContainsFunc(c.OfKind(fluxKind), func(k *item) bool {
+	return source.ID.Name == flux.Bootstrap || slices.ContainsFunc(c.OfKind(index.FluxKustomization), func(k *item) bool {
 		syncs := func(u manifests.Unit) bool { return u.Name == path.Clean("./"+nested.String(k.Spec, "path")) }
 		return nested.String(k.Spec, "sourceRef", "name") == source.ID.Name && slices.ContainsFunc(c.in.Units, syncs)
 	})

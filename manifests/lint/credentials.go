@@ -75,7 +75,7 @@ func holder(part map[string]any, field string) (schema.GroupKind, bool) {
 		return schema.GroupKind{}, false
 	}
 	if strings.Contains(lower, "configmap") || strings.EqualFold(nested.String(part, "type"), "ConfigMap") {
-		return configMapKind, true
+		return index.ConfigMap, true
 	}
 	return index.Secret, true
 }

@@ -2,14 +2,13 @@ package lint
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -84,8 +83,7 @@ func (f Finding) fingerprint() string {
 	if (f.Object == manifests.ID{}) {
 		key += "\x00" + f.Origin.File + "\x00" + f.Message
 	}
-	sum := sha256.Sum256([]byte(key))
-	return hex.EncodeToString(sum[:16])
+	return text.Digest(key)[:32]
 }
 
 // Report is the result of a lint run.

@@ -46,11 +46,11 @@ func gitopsReferences(r reader) {
 	r.local(index.Secret, nested.String(spec, "decryption", "secretRef", "name"), "it decrypts with")
 	for _, v := range append(nested.Maps(spec, "valuesFrom"), nested.Maps(spec, "postBuild", "substituteFrom")...) {
 		gk := schema.GroupKind{Kind: nested.String(v, "kind")}
-		if gk == index.Secret || gk == configMapKind {
+		if gk == index.Secret || gk == index.ConfigMap {
 			r.local(gk, nested.String(v, "name"), "it takes values from", optionally(nested.Bool(v, "optional")))
 		}
 	}
-	if r.from.Is(fluxKind) || r.from.Is(helmReleaseKind) {
+	if r.from.Is(index.FluxKustomization) || r.from.Is(helmReleaseKind) {
 		r.local(index.ServiceAccount, nested.String(spec, "serviceAccountName"), "it is applied as", running)
 	}
 }
@@ -66,7 +66,7 @@ func (r reader) source(ref map[string]any) {
 
 // fluxDependencies returns the objects in dependsOn of a Flux object.
 func fluxDependencies(it *item) []manifests.ID {
-	if !it.Is(fluxKind) && !it.Is(helmReleaseKind) {
+	if !it.Is(index.FluxKustomization) && !it.Is(helmReleaseKind) {
 		return nil
 	}
 	var out []manifests.ID

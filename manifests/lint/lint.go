@@ -2,12 +2,12 @@ package lint
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
@@ -163,5 +163,5 @@ func duplicates(c *checker) {
 }
 
 func contains(list []string, values ...string) bool {
-	return slices.ContainsFunc(list, func(v string) bool { return slices.Contains(values, v) })
+	return text.Overlap(list, values)
 }

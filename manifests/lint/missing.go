@@ -3,11 +3,11 @@ package lint
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -34,13 +34,13 @@ func named(names ...string) func(manifests.ID) bool {
 
 func prefixed(prefixes ...string) func(manifests.ID) bool {
 	return func(id manifests.ID) bool {
-		return slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(id.Name, p) })
+		return text.HasAnyPrefix(id.Name, prefixes...)
 	}
 }
 
 var expectations = map[schema.GroupKind]expectation{
 	index.Secret:         {rule: "missing-secret", soft: Warning},
-	configMapKind:        {rule: "missing-configmap", soft: Warning},
+	index.ConfigMap:      {rule: "missing-configmap", soft: Warning},
 	index.ServiceAccount: {rule: "missing-service-account", given: named("default")},
 	index.Claim:          {rule: "missing-claim"},
 	index.Role:           {rule: "missing-role", given: givenRole},
@@ -206,7 +206,7 @@ func filled(c *checker, it *item) bool {
 		return true
 	}
 	for key := range it.Annotations {
-		if strings.Contains(key, "secret-generator") || strings.Contains(key, "inject") {
+		if text.ContainsAny(key, "secret-generator", "inject") {
 			return true
 		}
 	}

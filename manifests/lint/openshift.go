@@ -109,7 +109,7 @@ func (s *state) mayComeWithOpenShift(id manifests.ID) bool {
 	switch id.GroupKind() {
 	case index.ClusterRole, priorityClassKind, index.StorageClass, index.IngressClass, runtimeClassKind:
 		return true
-	case index.Role, index.ServiceAccount, configMapKind:
+	case index.Role, index.ServiceAccount, index.ConfigMap:
 		_, made := s.produced.NamespaceMaker(id.Namespace)
 		beside := func(it *item) bool { return it.ID.Namespace == id.Namespace }
 		return made || openshift.Namespace(id.Namespace) || slices.ContainsFunc(s.OfKind(openshift.Subscription), beside)

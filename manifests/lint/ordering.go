@@ -134,7 +134,7 @@ func createdByUnit(c *checker, ns *item) bool {
 
 // blocking contains kinds that pods need to start.
 var blocking = map[schema.GroupKind]bool{
-	index.Secret: true, configMapKind: true, index.ServiceAccount: true, index.Claim: true, priorityClassKind: true, runtimeClassKind: true,
+	index.Secret: true, index.ConfigMap: true, index.ServiceAccount: true, index.Claim: true, priorityClassKind: true, runtimeClassKind: true,
 }
 
 func contradiction(c *checker, it, needed *item, severity Severity, how string) {

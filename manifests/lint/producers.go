@@ -46,7 +46,7 @@ func (s *state) findProducts(in Input) *products {
 	}
 	for namespace, names := range born {
 		for _, name := range names {
-			p.make(configMapKind, namespace, name)
+			p.make(index.ConfigMap, namespace, name)
 		}
 	}
 	for _, it := range s.Items {
@@ -140,7 +140,7 @@ func grantedWrites(p *products, it *item) {
 		if !contains(nested.Strings(r, "verbs"), "update", "patch", "*") {
 			continue
 		}
-		for resource, gk := range map[string]schema.GroupKind{"secrets": index.Secret, "configmaps": configMapKind} {
+		for resource, gk := range map[string]schema.GroupKind{"secrets": index.Secret, "configmaps": index.ConfigMap} {
 			if !contains(nested.Strings(r, "resources"), resource) {
 				continue
 			}

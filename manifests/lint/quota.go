@@ -156,8 +156,8 @@ func podAsks(w *workload, part, res string, defaults map[string]map[string]any) 
 
 // counted contains the object counts that a quota can limit.
 var counted = map[string]schema.GroupKind{
-	"services": index.Service, "secrets": index.Secret, "configmaps": configMapKind, "persistentvolumeclaims": index.Claim,
-	"count/services": index.Service, "count/secrets": index.Secret, "count/configmaps": configMapKind,
+	"services": index.Service, "secrets": index.Secret, "configmaps": index.ConfigMap, "persistentvolumeclaims": index.Claim,
+	"count/services": index.Service, "count/secrets": index.Secret, "count/configmaps": index.ConfigMap,
 	"count/persistentvolumeclaims": index.Claim, "count/deployments.apps": {Group: "apps", Kind: "Deployment"},
 	"count/statefulsets.apps": index.StatefulSet, "count/jobs.batch": index.Job, "count/ingresses.networking.k8s.io": index.Ingress,
 }
@@ -178,7 +178,7 @@ func countQuota(c *checker, it *item, name string, most resource.Quantity) {
 				has++
 			}
 		}
-		if gk == configMapKind {
+		if gk == index.ConfigMap {
 			has++ // every namespace contains kube-root-ca.crt
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/decay/removals"
 )
 
@@ -53,7 +54,7 @@ func removalOf(c *checker, gvk schema.GroupVersionKind) (removal, bool) {
 }
 
 func prerelease(version string) bool {
-	return strings.Contains(version, "alpha") || strings.Contains(version, "beta")
+	return text.ContainsAny(version, "alpha", "beta")
 }
 
 func parseRemovals(text string) map[schema.GroupVersionKind]removal {

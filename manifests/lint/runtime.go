@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/order"
@@ -66,7 +67,7 @@ func besideRelease(c *checker) {
 		if !defined ||
 			crd.By.Origin.Unit == it.Origin.Unit ||
 			tool(it.ID.Group) == "fluxcd.io" ||
-			units[it.Origin.Unit].Definition.GroupKind() != fluxKind {
+			units[it.Origin.Unit].Definition.GroupKind() != index.FluxKustomization {
 			continue
 		}
 		if by := c.Get(units[crd.By.Origin.Unit].Definition); by != nil && by.Origin.Unit == it.Origin.Unit {

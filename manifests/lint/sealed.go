@@ -75,7 +75,7 @@ func (k *sealingKeys) add(it *item, key string) {
 
 // unknownValue reports whether a value is still encrypted with SOPS, or has a variable.
 func unknownValue(value string) bool {
-	return strings.Contains(value, render.Ciphertext) || strings.Contains(value, "${")
+	return text.ContainsAny(value, render.Ciphertext, "${")
 }
 
 func findSealingKeys(c *checker) *sealingKeys {

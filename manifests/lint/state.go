@@ -38,7 +38,6 @@ type state struct {
 }
 
 var (
-	configMapKind      = schema.GroupKind{Kind: "ConfigMap"}
 	endpointsKind      = schema.GroupKind{Kind: "Endpoints"}
 	sliceKind          = schema.GroupKind{Group: "discovery.k8s.io", Kind: "EndpointSlice"}
 	priorityClassKind  = schema.GroupKind{Group: "scheduling.k8s.io", Kind: "PriorityClass"}
@@ -46,7 +45,6 @@ var (
 	gatewayClassKind   = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "GatewayClass"}
 	gatewayKind        = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "Gateway"}
 	helmReleaseKind    = schema.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
-	fluxKind           = schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
 	fluxInstanceKind   = schema.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
 	applicationKind    = schema.GroupKind{Group: "argoproj.io", Kind: "Application"}
 	applicationSetKind = schema.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
@@ -111,7 +109,7 @@ func (s *state) findOpaque(units []manifests.Unit, faults []Fault) {
 	for _, u := range units {
 		expanded[u.Definition], s.definedAt[u.Name] = !u.Delegated(), u.Origin
 	}
-	for _, it := range s.OfKind(helmReleaseKind, fluxKind, applicationKind, applicationSetKind) {
+	for _, it := range s.OfKind(helmReleaseKind, index.FluxKustomization, applicationKind, applicationSetKind) {
 		if !expanded[it.ID] {
 			s.opaque = append(s.opaque, it)
 		}

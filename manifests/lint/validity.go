@@ -120,7 +120,7 @@ func sizes(c *checker) {
 		switch {
 		case size > etcdBytes:
 			tooLarge(c, it, size, etcdBytes)
-		case (it.Is(configMapKind) || it.Is(index.Secret)) && payload(it) > dataBytes:
+		case (it.Is(index.ConfigMap) || it.Is(index.Secret)) && payload(it) > dataBytes:
 			tooLarge(c, it, payload(it), dataBytes)
 		case clientSide && size > annotationBytes:
 			c.report(it, finding{rule: "last-applied-too-large", message: fmt.Sprintf(

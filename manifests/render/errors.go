@@ -71,15 +71,12 @@ func (e *MissingPathError) Error() string {
 	return fmt.Sprintf("path %q does not exist in %s; %s contains: %s", e.Path, e.Where, parent, e.Entries)
 }
 
-// shownErrors limits how many problems of a repository one error lists.
-const shownErrors = 10
+// ShownErrors limits how many problems of a repository one error lists.
+const ShownErrors = 10
 
 // joined combines the problems of many files into one error, sorted by file and line.
 func joined(faults []error) error {
 	faults = slices.DeleteFunc(faults, func(e error) bool { return e == nil })
-	if len(faults) == 0 {
-		return nil
-	}
 	slices.SortStableFunc(faults, func(a, b error) int {
 		var x, y *InputError
 		if errors.As(a, &x) && errors.As(b, &y) {
@@ -87,8 +84,13 @@ func joined(faults []error) error {
 		}
 		return 0
 	})
-	if more := len(faults) - shownErrors; more > 0 {
-		faults = append(faults[:shownErrors:shownErrors], fmt.Errorf("and %d more", more))
+	return JoinFirst(faults)
+}
+
+// JoinFirst joins the first errors and counts the others.
+func JoinFirst(faults []error) error {
+	if more := len(faults) - ShownErrors; more > 0 {
+		faults = append(faults[:ShownErrors:ShownErrors], fmt.Errorf("and %d more", more))
 	}
 	return errors.Join(faults...)
 }

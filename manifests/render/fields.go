@@ -188,8 +188,7 @@ func isClone(value string) bool {
 		return true
 	}
 	if path.Ext(u.Path) == ".git" ||
-		strings.Contains(u.Path, ".git/") ||
-		strings.Contains(u.Path, "//") ||
+		text.ContainsAny(u.Path, ".git/", "//") ||
 		u.Query().Has("ref") ||
 		u.Query().Has("version") {
 		return true
@@ -264,8 +263,7 @@ var userAt = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9-]*@`)
 // values.
 func isRemote(value string) bool {
 	lower := strings.ToLower(strings.TrimSpace(value))
-	if strings.Contains(lower, "://") || strings.HasPrefix(lower, "git::") ||
-		strings.HasPrefix(lower, "github.com/") || strings.HasPrefix(lower, "github.com:") || userAt.MatchString(lower) {
+	if strings.Contains(lower, "://") || text.HasAnyPrefix(lower, "git::", "github.com/", "github.com:") || userAt.MatchString(lower) {
 		return true
 	}
 	return isHTTP(lower)

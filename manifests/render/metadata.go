@@ -12,18 +12,13 @@ import (
 // CRDKind is the kind of a CustomResourceDefinition.
 var CRDKind = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 
-// DefinedKind returns the kind that a CustomResourceDefinition defines.
-func DefinedKind(crd manifests.Object) schema.GroupKind {
-	return schema.GroupKind{Group: nested.String(crd.Object, "spec", "group"), Kind: nested.String(crd.Object, "spec", "names", "kind")}
-}
-
 // DefinedScopes returns the kinds that the CustomResourceDefinitions among the objects define. The value is true for a
 // namespaced kind.
 func DefinedScopes(objects []manifests.Object) map[schema.GroupKind]bool {
 	scopes := map[schema.GroupKind]bool{}
 	for _, o := range objects {
 		if o.Unstructured != nil && isCRD(&o) {
-			scopes[DefinedKind(o)] = nested.String(o.Object, "spec", "scope") == "Namespaced"
+			scopes[manifests.DefinedKind(o.Object)] = nested.String(o.Object, "spec", "scope") == "Namespaced"
 		}
 	}
 	return scopes

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/url"
 	"runtime/debug"
 	"strings"
 
@@ -81,12 +80,7 @@ func (r *remote) scrub(ctx context.Context, err error) error {
 
 // clean removes credentials, also in URL-encoded form, and control characters from a text.
 func (r *remote) clean(text string) string {
-	for _, secret := range r.secrets {
-		for _, form := range []string{secret, url.QueryEscape(secret), url.PathEscape(secret), url.User(secret).String()} {
-			text = strings.ReplaceAll(text, form, "***")
-		}
-	}
-	return printable(text)
+	return printable(r.secrets.Mask(text))
 }
 
 // kindOf returns the error that callers can handle.

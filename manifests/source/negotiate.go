@@ -157,8 +157,8 @@ func refused(err error) bool {
 	if errors.As(err, &line) {
 		return true
 	}
-	text := err.Error()
-	return strings.Contains(text, "not our ref") || strings.Contains(text, "unadvertised object") ||
+	message := err.Error()
+	return text.ContainsAny(message, "not our ref", "unadvertised object") ||
 		errors.Is(err, transport.ErrEmptyUploadPackRequest) || errors.Is(err, io.ErrUnexpectedEOF)
 }
 
@@ -220,7 +220,7 @@ func (r *remote) fromHistory(ctx context.Context, want target, limits Limits) (f
 func tips(adv *packp.AdvRefs) []plumbing.Hash {
 	var all []plumbing.Hash
 	for name, hash := range adv.References {
-		if strings.HasPrefix(name, "refs/heads/") || strings.HasPrefix(name, "refs/tags/") {
+		if text.HasAnyPrefix(name, "refs/heads/", "refs/tags/") {
 			all = append(all, hash)
 		}
 	}

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/refloat-dev/refloat/manifests/inputs"
@@ -117,26 +118,13 @@ type Limits struct {
 }
 
 func (l Limits) withDefaults() Limits {
-	def := func(v *int64, d int64) {
-		if *v <= 0 {
-			*v = d
-		}
-	}
-	def(&l.PackBytes, 256<<20)
-	def(&l.ExpandedBytes, 2<<30)
-	def(&l.FileBytes, 64<<20)
-	def(&l.CacheBytes, 1<<30)
-	if l.Objects <= 0 {
-		l.Objects = 1_000_000
-	}
-	if l.Files <= 0 {
-		l.Files = 200_000
-	}
-	if l.Duration <= 0 {
-		l.Duration = 5 * time.Minute
-	}
-	if l.Submodules <= 0 {
-		l.Submodules = 64
-	}
+	l.PackBytes = cmp.Or(l.PackBytes, 256<<20)
+	l.ExpandedBytes = cmp.Or(l.ExpandedBytes, 2<<30)
+	l.FileBytes = cmp.Or(l.FileBytes, 64<<20)
+	l.CacheBytes = cmp.Or(l.CacheBytes, 1<<30)
+	l.Objects = cmp.Or(l.Objects, 1_000_000)
+	l.Files = cmp.Or(l.Files, 200_000)
+	l.Duration = cmp.Or(l.Duration, 5*time.Minute)
+	l.Submodules = cmp.Or(l.Submodules, 64)
 	return l
 }

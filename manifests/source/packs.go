@@ -1,10 +1,7 @@
 package source
 
 import (
-	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"io/fs"
 	"os"
@@ -14,6 +11,9 @@ import (
 	"time"
 
 	"github.com/go-git/go-git/v5/plumbing"
+
+	"github.com/refloat-dev/refloat/internal/atomicfile"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // packCache stores one pack per commit in DIR/<hash of the URL>/<commit>.pack, the tags that point
@@ -30,8 +30,7 @@ type packCache struct {
 const packSuffix = ".pack"
 
 func (c packCache) folder() string {
-	sum := sha256.Sum256([]byte(c.url))
-	return filepath.Join(c.dir, hex.EncodeToString(sum[:16]))
+	return filepath.Join(c.dir, text.Digest(c.url)[:32])
 }
 
 func (c packCache) file(commit plumbing.Hash) string {
@@ -102,7 +101,7 @@ func (c packCache) save(got fetched) error {
 		return err
 	}
 	file := c.file(got.commit)
-	if err := c.place(file, got.pack); err != nil {
+	if err := atomicfile.Write(file, got.pack, os.Rename); err != nil {
 		return err
 	}
 	if err := c.saveTags(got); err != nil {
@@ -114,20 +113,6 @@ func (c packCache) save(got fetched) error {
 	c.opened(file, got.store)
 	c.shrink(file)
 	return nil
-}
-
-// place writes a file atomically.
-func (c packCache) place(file string, content []byte) error {
-	temporary, err := os.CreateTemp(c.folder(), "incoming-*") // 0600
-	if err != nil {
-		return err
-	}
-	defer func() { _ = os.Remove(temporary.Name()) }()
-	_, err = temporary.Write(content)
-	if err = cmp.Or(err, temporary.Sync(), temporary.Close()); err != nil {
-		return err
-	}
-	return os.Rename(temporary.Name(), file)
 }
 
 // abandonedAfter is the age at which an unfinished file is removed. No process writes for that
@@ -154,7 +139,7 @@ func (c packCache) shrink(keep string) {
 		if err != nil {
 			return nil
 		}
-		if strings.HasPrefix(d.Name(), "incoming-") && time.Since(info.ModTime()) > abandonedAfter {
+		if strings.HasPrefix(d.Name(), atomicfile.Prefix) && time.Since(info.ModTime()) > abandonedAfter {
 			_ = os.Remove(path)
 			return nil
 		}

@@ -19,6 +19,7 @@ import (
 	githttp "github.com/go-git/go-git/v5/plumbing/transport/http"
 
 	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -142,10 +143,5 @@ func notGit(err error) bool {
 		return true
 	}
 	signs := []string{"malformed HTTP", "server gave HTTP response to HTTPS client", "invalid pkt-len", "overflow reading version string"}
-	for _, sign := range signs {
-		if strings.Contains(err.Error(), sign) {
-			return true
-		}
-	}
-	return false
+	return text.ContainsAny(err.Error(), signs...)
 }

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/go-git/go-git/v5/plumbing"
+
+	"github.com/refloat-dev/refloat/internal/atomicfile"
 )
 
 const (
@@ -47,7 +49,7 @@ func (c packCache) saveRecord(got fetched) error {
 	if err != nil {
 		return err
 	}
-	return c.place(c.commitFile(got.commit), content)
+	return atomicfile.Write(c.commitFile(got.commit), content, os.Rename)
 }
 
 // saveTags stores the tag objects next to their commit, so that their signatures can be verified
@@ -55,7 +57,7 @@ func (c packCache) saveRecord(got fetched) error {
 func (c packCache) saveTags(got fetched) error {
 	for _, raw := range got.tags {
 		name := fmt.Sprintf("%s.%s%s", got.commit, plumbing.ComputeHash(plumbing.TagObject, raw), tagSuffix)
-		if err := c.place(filepath.Join(c.folder(), name), raw); err != nil {
+		if err := atomicfile.Write(filepath.Join(c.folder(), name), raw, os.Rename); err != nil {
 			return err
 		}
 	}

@@ -12,15 +12,17 @@ import (
 	"time"
 
 	"github.com/go-git/go-git/v5/plumbing/transport"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // remote is a parsed repository address. Its credentials are stored separately.
 type remote struct {
 	endpoint transport.Endpoint // without user and password, except for the user of ssh
 	auth     Auth
-	display  string   // for messages, without credentials
-	identity string   // names the repository in the cache
-	secrets  []string // must never be printed
+	display  string       // for messages, without credentials
+	identity string       // names the repository in the cache
+	secrets  text.Secrets // must never be printed
 	// clearText is true if credentials would be sent unencrypted.
 	clearText bool
 	// retryAfter is set if the server answered that it gets too many requests.
@@ -35,7 +37,7 @@ func parseRemote(raw string, auth Auth) (*remote, error) {
 		return nil, fmt.Errorf("the repository URL is missing")
 	}
 	r := &remote{auth: auth}
-	r.hide(auth.Password, auth.BearerToken)
+	r.secrets.Add(auth.Password, auth.BearerToken)
 	r.hideProxy(auth.Proxy)
 	if strings.Contains(raw, "://") {
 		return r, r.parseURL(raw)
@@ -62,9 +64,9 @@ func (r *remote) parseURL(raw string) error {
 	scheme := strings.ToLower(u.Scheme)
 	if u.User != nil {
 		password, has := u.User.Password()
-		r.hide(password)
+		r.secrets.Add(password)
 		if scheme != "ssh" && !has {
-			r.hide(u.User.Username()) // tokens are often passed as the user
+			r.secrets.Add(u.User.Username()) // tokens are often passed as the user
 		}
 		if r.auth.Username == "" && r.auth.Password == "" && r.auth.BearerToken == "" {
 			r.auth.Username, r.auth.Password = u.User.Username(), password
@@ -92,11 +94,11 @@ func (r *remote) parseURL(raw string) error {
 	}
 	if scheme != "ssh" && u.RawQuery != "" {
 		r.endpoint.Path += "?" + u.RawQuery
-		r.hide(u.RawQuery) // some servers accept tokens in the query
+		r.secrets.Add(u.RawQuery) // some servers accept tokens in the query
 	}
 	if r.auth.Password != "" {
 		// This is the form in basic authentication, which a server may repeat.
-		r.hide(base64.StdEncoding.EncodeToString([]byte(r.auth.Username + ":" + r.auth.Password)))
+		r.secrets.Add(base64.StdEncoding.EncodeToString([]byte(r.auth.Username + ":" + r.auth.Password)))
 	}
 	r.display, r.identity = clean.String(), clean.String()
 	r.clearText = scheme == "http" && (r.auth.Password != "" || r.auth.BearerToken != "" || r.auth.Username != "")
@@ -134,21 +136,11 @@ func (r *remote) local() bool { return r.endpoint.Protocol == "file" }
 func (r *remote) hideProxy(proxy string) {
 	u, err := url.Parse(proxy)
 	if err != nil {
-		r.hide(proxy)
+		r.secrets.Add(proxy)
 		return
 	}
 	if u.User != nil {
 		password, _ := u.User.Password()
-		r.hide(u.User.Username(), password, u.User.String())
-	}
-}
-
-// hide adds values that must not be printed. It ignores very short ones, because replacing them
-// would make messages unreadable without protecting anything.
-func (r *remote) hide(secrets ...string) {
-	for _, s := range secrets {
-		if len(s) >= 3 {
-			r.secrets = append(r.secrets, s)
-		}
+		r.secrets.Add(u.User.Username(), password, u.User.String())
 	}
 }

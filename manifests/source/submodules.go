@@ -142,7 +142,7 @@ func sameRepository(a, b string) bool {
 }
 
 func relative(url string) bool {
-	return strings.HasPrefix(url, "./") || strings.HasPrefix(url, "../")
+	return text.HasAnyPrefix(url, "./", "../")
 }
 
 // beside resolves a relative URL as Git does: relative to the path of the remote, where each ../

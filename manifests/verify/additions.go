@@ -17,6 +17,7 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -66,7 +67,7 @@ func routine(path []string, entry any) bool {
 	name, _ := fields["name"].(string)
 	if path[len(path)-1] == "env" {
 		prefixes := kinds.Collect(func(p *kinds.Product) []string { return p.EnvPrefixes })
-		return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
+		return text.HasAnyPrefix(name, prefixes...)
 	}
 	token := fields["projected"] != nil || fields["mountPath"] == "/var/run/secrets/kubernetes.io/serviceaccount"
 	return token && !slices.Contains(path, "template") && strings.HasPrefix(name, "kube-api-access-")

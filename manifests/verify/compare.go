@@ -8,13 +8,13 @@ import (
 	"maps"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -253,8 +253,7 @@ func temporary(err error) bool {
 	}
 	// The backend of a webhook may be moving to a new node.
 	message := status.Status().Message
-	return strings.Contains(message, "failed calling webhook") || strings.Contains(message, "failed to call webhook") ||
-		strings.Contains(message, "conversion webhook for")
+	return text.ContainsAny(message, "failed calling webhook", "failed to call webhook", "conversion webhook for")
 }
 
 // unanswered handles a failed dry run. It never counts as a match.
@@ -277,7 +276,6 @@ func (m *comparer) unanswered(ctx context.Context, c *comparison, err error) err
 //
 // Foreign text: the API server has no reasons of their own for these.
 func refusesDryRun(message string, code int) bool {
-	return strings.Contains(message, "does not support dry run") ||
-		strings.Contains(message, "duplicate entries for key") ||
+	return text.ContainsAny(message, "does not support dry run", "duplicate entries for key") ||
 		code == http.StatusMethodNotAllowed || code == http.StatusUnsupportedMediaType
 }

@@ -4,11 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -24,8 +23,6 @@ const (
 	ruleHealth   = "the repository ignores its health"
 )
 
-var jobKind = schema.GroupKind{Group: "batch", Kind: "Job"}
-
 // unsought returns the rule by which an object is not looked up, or an empty string.
 func unsought(o manifests.Object) (rule, detail string) {
 	switch {
@@ -40,7 +37,7 @@ func unsought(o manifests.Object) (rule, detail string) {
 // mayBeGone returns the rule by which an object can be missing, or an empty string. For
 // example, a Job with a TTL is deleted after it finishes.
 func mayBeGone(o manifests.Object) (rule, detail string) {
-	if ttl := nested.Field(o.Object, "spec", "ttlSecondsAfterFinished"); ttl != nil && o.ID().GroupKind() == jobKind {
+	if ttl := nested.Field(o.Object, "spec", "ttlSecondsAfterFinished"); ttl != nil && o.ID().GroupKind() == index.Job {
 		return ruleTTL, fmt.Sprintf("not found. It is deleted %v s after it finishes, so its result is unknown", ttl)
 	}
 	if restores(o) {

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
@@ -57,7 +58,7 @@ func ofOLM(s stray, known map[manifests.ID]bool) string {
 	if known[extension] {
 		return byOLM
 	}
-	if !slices.ContainsFunc(s.managers, func(m string) bool { return slices.Contains(managersOfOLM, m) }) {
+	if !text.Overlap(s.managers, managersOfOLM) {
 		return ""
 	}
 	olmOwner := manifests.ID{

@@ -11,6 +11,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -60,23 +61,12 @@ func plain(object map[string]any) map[string]any {
 
 // convertIntegers returns a deep copy with another type of integers.
 func convertIntegers[From, To int | int64](v any) any {
-	switch x := v.(type) {
-	case map[string]any:
-		out := make(map[string]any, len(x))
-		for k, below := range x {
-			out[k] = convertIntegers[From, To](below)
+	return nested.ConvertLeaves(v, func(leaf any) any {
+		if n, ok := leaf.(From); ok {
+			return To(n)
 		}
-		return out
-	case []any:
-		out := make([]any, len(x))
-		for i, below := range x {
-			out[i] = convertIntegers[From, To](below)
-		}
-		return out
-	case From:
-		return To(x)
-	}
-	return v
+		return leaf
+	})
 }
 
 // kept reports whether a field must not be removed, because every object needs it.

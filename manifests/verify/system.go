@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
@@ -116,7 +117,7 @@ func builtInRBAC(s stray) bool {
 }
 
 func builtInRoleName(id manifests.ID) bool {
-	return id.Group == "rbac.authorization.k8s.io" && (strings.HasPrefix(id.Name, "system:") || strings.HasPrefix(id.Name, "kubeadm:"))
+	return id.Group == "rbac.authorization.k8s.io" && text.HasAnyPrefix(id.Name, "system:", "kubeadm:")
 }
 
 // bornWithNamespace reports whether every namespace contains the object.

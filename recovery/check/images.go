@@ -207,8 +207,5 @@ func blockerOf(image images.Image, use images.Use) string {
 
 // someOf lists the first items and counts the others.
 func someOf(items []string) string {
-	if more := len(items) - mostNamed; more > 0 {
-		return fmt.Sprintf("%s; and %d more", strings.Join(items[:mostNamed], "; "), more)
-	}
-	return strings.Join(items, "; ")
+	return strings.Join(text.First(items, mostNamed), "; ")
 }

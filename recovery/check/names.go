@@ -41,7 +41,7 @@ func namesLeftBehind(first, second *v1beta1.PublishedNames) []string {
 		return nil
 	}
 	shared := slices.DeleteFunc(slices.Clone(second.Names), func(name string) bool { return !slices.Contains(first.Names, name) })
-	if len(shared) == 0 || slices.ContainsFunc(second.Owners, func(id string) bool { return slices.Contains(first.Owners, id) }) {
+	if len(shared) == 0 || text.Overlap(second.Owners, first.Owners) {
 		return nil
 	}
 	return []string{fmt.Sprintf("%s may keep pointing at the old cluster, because the DNS owner %s does not change the records of %s; "+

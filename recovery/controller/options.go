@@ -72,9 +72,6 @@ func (o Options) withDefaults() Options {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
-	if o.Log.GetSink() == nil {
-		o.Log = logr.Discard()
-	}
 	if o.Engine == nil {
 		o.Engine = engine.New(engine.Options{
 			CacheDir: o.CacheDir, AllowRemoteBases: o.AllowRemoteBases, Partial: o.Partial, Offline: o.Offline, Clock: o.Clock, Log: o.Log,

@@ -1,13 +1,12 @@
 package engine
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -76,6 +75,5 @@ func drillDigest(state string, changes []drill.Change) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("digest of the drill profile: %w", err)
 	}
-	sum := sha256.Sum256(text)
-	return hex.EncodeToString(sum[:]), nil
+	return words.Digest(text), nil
 }

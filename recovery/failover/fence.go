@@ -2,8 +2,6 @@ package failover
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"slices"
 	"time"
@@ -127,8 +125,7 @@ func whyNotUnfenced(o recovery.Observation, a *v1beta1.RunApproval) string {
 
 // RecordAskUnfenced records that the fence failed, and what a user has to approve.
 func RecordAskUnfenced(run *v1beta1.RecoveryRun, message string, now time.Time) {
-	sum := sha256.Sum256([]byte("unfenced\n" + recovery.ApprovalDigest(run)))
-	run.Status.Failover.WaiverDigest = "sha256:" + hex.EncodeToString(sum[:])
+	run.Status.Failover.WaiverDigest = "sha256:" + text.Digest("unfenced\n"+recovery.ApprovalDigest(run))
 	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonUnfenced, message)
 }
 

@@ -3,8 +3,6 @@ package point
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"path"
@@ -12,6 +10,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // ID identifies a cluster in the store, as NAMESPACE/CLUSTER/SUFFIX. Its ClusterRecord keeps it. It does not depend on
@@ -32,8 +32,7 @@ func (id ID) inNames() string { return id.namesakes() + digest(string(id))[:16] 
 func (id ID) namesakes() string { return digest(path.Dir(string(id)))[:16] }
 
 func digest(s string) string {
-	sum := sha256.Sum256([]byte(s))
-	return hex.EncodeToString(sum[:16])
+	return text.Digest(s)[:32]
 }
 
 // OnlyOfNamesake reports whether a cluster has no points, but another one with the same namespace and name has. It reads no file.

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // graph has the references between parts.
@@ -172,5 +174,5 @@ func (g graph) withoutBases(entries []*entry) []*entry {
 }
 
 func hasSegment(name string, segments ...string) bool {
-	return slices.ContainsFunc(strings.Split(name, "/"), func(s string) bool { return slices.Contains(segments, s) })
+	return text.Overlap(strings.Split(name, "/"), segments)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -60,7 +61,7 @@ func gapOf(ctx context.Context, err error) (verdict, error) {
 
 // check validates an object of a built-in kind. It returns false if that is not possible.
 func (l local) check(ctx context.Context, o manifests.Object) (verdict, bool, error) {
-	if o.GroupVersionKind().GroupKind() == definitionKind {
+	if o.GroupVersionKind().GroupKind() == index.CRD {
 		v, err := l.checkDefinition(ctx, o)
 		return v, true, err
 	}

@@ -19,6 +19,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/packed"
 )
@@ -54,7 +55,7 @@ type CustomAnswer struct {
 
 var definitionResource = cluster.Resource{
 	GroupVersionResource: apiextensionsv1.SchemeGroupVersion.WithResource("customresourcedefinitions"),
-	Kind:                 definitionKind.Kind,
+	Kind:                 index.CRD.Kind,
 	StatusSubresource:    true,
 }
 
@@ -72,7 +73,7 @@ type customKind struct {
 func split(objects []manifests.Object) (used []*customKind, others []int) {
 	defined, kinds, webhooks := map[schema.GroupVersionKind]*customKind{}, &cluster.Kinds{}, mutated(objects)
 	for _, o := range objects {
-		if o.GroupVersionKind().GroupKind() != definitionKind || Exempt(o) {
+		if o.GroupVersionKind().GroupKind() != index.CRD || Exempt(o) {
 			continue
 		}
 		for _, r := range kinds.Announce(o.Unstructured) {
@@ -201,7 +202,7 @@ func (l local) checkDefinition(ctx context.Context, o manifests.Object) (verdict
 	})
 	v, err := gapOf(ctx, err)
 	if a.Status != nil {
-		v.refusal = serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, definitionKind, l.Confidential)
+		v.refusal = serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, index.CRD, l.Confidential)
 		if newer(l.Release) && onlyRules(a.Status) {
 			v = verdict{gap: fmt.Sprintf("Kubernetes %s refuses its CEL rules, but %s may accept them: %s", builtin.Release, l.Release, v.refusal)}
 		}

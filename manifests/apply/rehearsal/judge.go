@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/redact"
 )
@@ -113,10 +114,5 @@ func given(err error, kind schema.GroupKind) bool {
 	if !answered(err) || kind != (schema.GroupKind{Kind: "Service"}) {
 		return false
 	}
-	for _, reason := range []string{"failed to allocate", "already allocated", "configured on this cluster", "configured for dual-stack"} {
-		if strings.Contains(err.Error(), reason) {
-			return true
-		}
-	}
-	return false
+	return text.ContainsAny(err.Error(), "failed to allocate", "already allocated", "configured on this cluster", "configured for dual-stack")
 }

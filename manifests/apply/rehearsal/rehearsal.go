@@ -21,7 +21,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
@@ -209,5 +208,3 @@ func summary(objects []manifests.Object, verdicts []verdict) *Result {
 	slices.SortStableFunc(r.Gaps, func(a, b Gap) int { return cmp.Compare(b.Count, a.Count) })
 	return r
 }
-
-var definitionKind = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}

@@ -38,7 +38,7 @@ func definitionsIn(objects []manifests.Object) *definitions {
 		if nested.Bool(o.Object, "spec", "preserveUnknownFields") {
 			continue
 		}
-		gk := schema.GroupKind{Group: nested.String(o.Object, "spec", "group"), Kind: nested.String(o.Object, "spec", "names", "kind")}
+		gk := manifests.DefinedKind(o.Object)
 		for _, v := range nested.Maps(o.Object, "spec", "versions") {
 			if content := nested.Map(v, "schema", "openAPIV3Schema"); content != nil {
 				d.written[gk.WithVersion(nested.String(v, "name"))] = content

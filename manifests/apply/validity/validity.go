@@ -17,6 +17,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -32,7 +33,7 @@ func Check(objects []manifests.Object, release string) []error {
 	custom := definitionsIn(objects)
 	var faults []error
 	for _, o := range objects {
-		if o.Rules != nil && (o.Rules.Write == manifests.WriteNever || o.Rules.Optional) || render.Sealed(o.Object) {
+		if rehearsal.Exempt(o) {
 			continue
 		}
 		wrong := ""

@@ -12,6 +12,7 @@ import (
 	"oras.land/oras-go/v2/registry/remote/auth"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
@@ -54,14 +55,8 @@ const (
 )
 
 func dataOf(secret manifests.Object) map[string][]byte {
-	data := map[string][]byte{}
-	for _, key := range []string{configKey, legacyKey} {
-		data[key], _ = base64.StdEncoding.DecodeString(nested.String(secret.Object, "data", key)) // invalid data has no credentials
-		if plain := nested.String(secret.Object, "stringData", key); plain != "" {
-			data[key] = []byte(plain)
-		}
-	}
-	return data
+	data := secret.SecretData()
+	return map[string][]byte{configKey: []byte(data[configKey]), legacyKey: []byte(data[legacyKey])}
 }
 
 // add adds the credentials of a Secret. Invalid ones give no access on a node either.
@@ -89,7 +84,7 @@ func keyOf(address string) string {
 	if err != nil {
 		return ""
 	}
-	if strings.HasPrefix(u.Path, "/v1/") || strings.HasPrefix(u.Path, "/v2/") {
+	if text.HasAnyPrefix(u.Path, "/v1/", "/v2/") {
 		u.Path = u.Path[len("/v1"):]
 	}
 	if u.Path == "/" {

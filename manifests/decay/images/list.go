@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -131,15 +132,13 @@ type values struct {
 	substitutes bool
 }
 
-var fluxKind = schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
-
 func valuesOf(in Input) values {
 	v := values{objects: map[manifests.ID]manifests.Object{}, definitions: map[string]manifests.ID{}, opaqueSecrets: in.OpaqueSecrets}
 	for _, o := range in.Objects {
 		if o.Unstructured != nil {
 			id := o.ID()
 			v.objects[id] = o
-			v.substitutes = v.substitutes || id.GroupKind() == fluxKind && nested.Field(o.Object, "spec", "postBuild") != nil
+			v.substitutes = v.substitutes || id.GroupKind() == index.FluxKustomization && nested.Field(o.Object, "spec", "postBuild") != nil
 		}
 	}
 	for _, u := range in.Units {

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -86,10 +87,10 @@ func advance(objects []manifests.Object) {
 	namespaces, kinds := map[string]*manifests.Rules{}, map[schema.GroupKind]*manifests.Rules{}
 	for _, o := range objects {
 		switch o.ID().GroupKind() {
-		case schema.GroupKind{Kind: "Namespace"}:
+		case index.Namespace:
 			namespaces[o.GetName()] = o.Rules
 		case render.CRDKind:
-			kinds[render.DefinedKind(o)] = o.Rules
+			kinds[manifests.DefinedKind(o.Object)] = o.Rules
 		}
 	}
 	for _, o := range objects {

@@ -3,13 +3,10 @@ package argocd
 import (
 	"slices"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
-
-var jobKind = schema.GroupKind{Group: "batch", Kind: "Job"}
 
 // manual reports whether only a user would sync the Application on a new cluster, and the plan does not stand in for one.
 func (x *expansion) manual() bool {
@@ -21,7 +18,7 @@ func (x *expansion) manual() bool {
 // leaveToUser keeps a Job or hook of a manual Application from being applied, because what it does cannot be undone.
 // The other objects are applied, since the cluster would otherwise lack them after each rebuild.
 func (x *expansion) leaveToUser(o manifests.Object) {
-	runsOnce := o.Rules.Hook != nil || o.ID().GroupKind() == jobKind
+	runsOnce := o.Rules.Hook != nil || o.ID().GroupKind() == index.Job
 	if !runsOnce || o.Rules.Write == manifests.WriteNever || !x.manual() {
 		return
 	}

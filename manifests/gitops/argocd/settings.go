@@ -2,7 +2,6 @@ package argocd
 
 import (
 	"cmp"
-	"encoding/base64"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // These are the ways in which Argo CD marks the objects of an Application.
@@ -114,11 +114,6 @@ func ReadSettings(objects []manifests.Object) (*Settings, []string) {
 	return r.settings, r.warnings
 }
 
-var (
-	secretKind    = schema.GroupKind{Kind: "Secret"}
-	configMapKind = schema.GroupKind{Kind: "ConfigMap"}
-)
-
 // settingsReader is the state of one call of ReadSettings.
 type settingsReader struct {
 	settings *Settings
@@ -137,11 +132,11 @@ func (r *settingsReader) object(o manifests.Object) {
 			return
 		}
 		r.settings.projects = append(r.settings.projects, p)
-	case gk == secretKind:
+	case gk == index.Secret:
 		if o.GetLabels()["argocd.argoproj.io/secret-type"] == "cluster" {
 			r.cluster(o)
 		}
-	case gk != configMapKind:
+	case gk != index.ConfigMap:
 	case id.Name == SettingsName:
 		r.configMap(o)
 	case id.Name == parametersName:
@@ -270,8 +265,9 @@ func (s *Settings) ignores(o manifests.Object, d destination) string {
 
 // cluster reads the name and the address from a cluster Secret, but not the credentials.
 func (r *settingsReader) cluster(o manifests.Object) {
+	data := o.SecretData()
 	c := Cluster{
-		Name: secretText(o, "name"), Server: secretText(o, "server"), Project: secretText(o, "project"),
+		Name: data["name"], Server: data["server"], Project: data["project"],
 		Labels: o.GetLabels(), Annotations: o.GetAnnotations(),
 	}
 	if c.Name == "" && c.Server == "" {
@@ -279,17 +275,4 @@ func (r *settingsReader) cluster(o manifests.Object) {
 		return
 	}
 	r.settings.Clusters = append(r.settings.Clusters, c)
-}
-
-// secretText returns one value of a Secret from stringData or data.
-func secretText(o manifests.Object, key string) string {
-	if text, ok := nested.Field(o.Object, "stringData", key).(string); ok {
-		return text
-	}
-	text := nested.String(o.Object, "data", key)
-	decoded, err := base64.StdEncoding.DecodeString(strings.TrimSpace(text))
-	if err != nil {
-		return ""
-	}
-	return string(decoded)
 }

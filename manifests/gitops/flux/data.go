@@ -11,17 +11,18 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // data returns the data of a ConfigMap or Secret in the definition's namespace; nil without an
 // error if it is optional and missing.
 func (r *reader) data(field, kind, name string, optional bool) (map[string][]byte, error) {
-	gk := configMapKind
+	gk := index.ConfigMap
 	switch kind {
 	case "ConfigMap":
 	case "Secret":
-		gk = secretKind
+		gk = index.Secret
 	default:
 		return nil, r.faultf(field, "has kind %q; use ConfigMap or Secret", kind)
 	}

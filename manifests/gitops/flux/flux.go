@@ -31,8 +31,6 @@ const (
 var (
 	kustomizationKind = schema.GroupKind{Group: kustomizeGroup, Kind: "Kustomization"}
 	helmReleaseKind   = schema.GroupKind{Group: helmGroup, Kind: "HelmRelease"}
-	configMapKind     = schema.GroupKind{Kind: "ConfigMap"}
-	secretKind        = schema.GroupKind{Kind: "Secret"}
 )
 
 func sourceKind(kind string) schema.GroupKind {

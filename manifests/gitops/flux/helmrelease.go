@@ -3,8 +3,6 @@ package flux
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -13,6 +11,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -180,15 +179,14 @@ func releaseName(def manifests.Object, spec helmReleaseSpec) string {
 		return name
 	}
 	const digits = 12
-	sum := sha256.Sum256([]byte(name))
-	return name[:releaseNameLength-1-digits] + "-" + hex.EncodeToString(sum[:])[:digits]
+	return name[:releaseNameLength-1-digits] + "-" + text.Digest(name)[:digits]
 }
 
 // installed lists the kinds that the manifests define, in the format that templates use.
 func installed(s State) []string {
 	var all []string
 	for _, crd := range s.List(render.CRDKind) {
-		gk := render.DefinedKind(crd)
+		gk := manifests.DefinedKind(crd.Object)
 		for _, version := range nested.Maps(crd.Object, "spec", "versions") {
 			if name := nested.String(version, "name"); name != "" && nested.Bool(version, "served") {
 				all = append(all, gk.Group+"/"+name, gk.Group+"/"+name+"/"+gk.Kind)

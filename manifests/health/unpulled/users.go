@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -147,7 +148,7 @@ func (x *index) operators() map[schema.GroupKind][]int {
 		if o.GetKind() != "CustomResourceDefinition" {
 			continue
 		}
-		gk := schema.GroupKind{Group: nested.String(o.Object, "spec", "group"), Kind: nested.String(o.Object, "spec", "names", "kind")}
+		gk := manifests.DefinedKind(o.Object)
 		status := nested.String(o.Object, "spec", "names", "plural") + "/status"
 		writes := func(r rbacv1.PolicyRule) bool {
 			return hasAny(r.APIGroups, gk.Group) && hasAny(r.Resources, status, "*", "*/status") && hasAny(r.Verbs, "update", "patch", "*")
@@ -162,7 +163,7 @@ func (x *index) operators() map[schema.GroupKind][]int {
 }
 
 func hasAny(list []string, wanted ...string) bool {
-	return slices.ContainsFunc(list, func(s string) bool { return slices.Contains(wanted, s) })
+	return text.Overlap(list, wanted)
 }
 
 func convert(o manifests.Object, into any) bool {

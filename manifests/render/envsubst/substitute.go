@@ -19,6 +19,7 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -115,7 +116,7 @@ func affected(value any) bool {
 
 // Disabled reports whether the object is excluded.
 func Disabled(u *unstructured.Unstructured) bool {
-	label, _, _ := unstructured.NestedString(u.Object, "metadata", "labels", DisabledKey)
+	label := nested.String(u.Object, "metadata", "labels", DisabledKey)
 	return label == "disabled" || u.GetAnnotations()[DisabledKey] == "disabled"
 }
 

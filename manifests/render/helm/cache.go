@@ -13,6 +13,8 @@ import (
 	"time"
 
 	ocidigest "github.com/opencontainers/go-digest"
+
+	"github.com/refloat-dev/refloat/internal/atomicfile"
 )
 
 // cache stores archives in a directory, named by their digest. It checks the digest of each file
@@ -57,19 +59,7 @@ func (c cache) put(digest string, data []byte) error {
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return fmt.Errorf("cannot create the chart cache: %w", err)
 	}
-	temp, err := os.CreateTemp(c.dir, ".incoming-*")
-	if err != nil {
-		return fmt.Errorf("cannot write to the chart cache: %w", err)
-	}
-	defer func() { _ = os.Remove(temp.Name()) }()
-	_, err = temp.Write(data)
-	if closeErr := temp.Close(); err == nil {
-		err = closeErr
-	}
-	if err == nil {
-		err = os.Rename(temp.Name(), c.path(digest))
-	}
-	if err != nil {
+	if err := atomicfile.Write(c.path(digest), data, os.Rename); err != nil {
 		return fmt.Errorf("cannot write to the chart cache: %w", err)
 	}
 	c.trim(digest)

@@ -151,6 +151,6 @@ func definitionOf(o manifests.Object) (definition, bool) {
 	if o.GroupVersionKind().GroupKind() != render.CRDKind {
 		return definition{}, false
 	}
-	gk := render.DefinedKind(o)
+	gk := manifests.DefinedKind(o.Object)
 	return definition{gk, nested.String(o.Object, "spec", "scope") != "Cluster"}, gk.Kind != ""
 }

@@ -3,7 +3,6 @@ package helm
 import (
 	"errors"
 	"fmt"
-	"net/url"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/text"
@@ -118,26 +117,11 @@ func (e *ValuesError) Error() string {
 }
 
 // secrets are strings that must not appear in messages.
-type secrets []string
-
-// hide adds values that must not be printed. It ignores very short ones, because replacing them
-// would make messages unreadable without protecting anything.
-func (s *secrets) hide(values ...string) {
-	for _, v := range values {
-		if len(v) >= 3 {
-			*s = append(*s, v)
-		}
-	}
-}
+type secrets struct{ text.Secrets }
 
 // clean removes secrets, also in URL-encoded form, and control characters from a text.
 func (s secrets) clean(text string) string {
-	for _, secret := range s {
-		for _, form := range []string{secret, url.QueryEscape(secret), url.PathEscape(secret)} {
-			text = strings.ReplaceAll(text, form, "***")
-		}
-	}
-	return printable(text)
+	return printable(s.Mask(text))
 }
 
 // printable removes control characters from untrusted text and limits its length.

@@ -52,7 +52,7 @@ func (j *job) findMissed() (found bool) {
 			data[key] = string(value)
 			if id.Kind == "Secret" {
 				data[key] = base64.StdEncoding.EncodeToString(value)
-				j.hidden.hide(append(redact.In(value), data[key])...)
+				j.hidden.Add(append(redact.In(value), data[key])...)
 			}
 		}
 		metadata := map[string]any{"name": id.Name, "namespace": id.Namespace, "labels": o.Labels, "annotations": o.Annotations}

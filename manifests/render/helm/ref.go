@@ -92,12 +92,12 @@ func newAddress(ref Ref) (*address, error) {
 		if ref.Auth.Username == "" && ref.Auth.Password == "" && ref.Auth.BearerToken == "" {
 			r.ref.Auth.Username, r.ref.Auth.Password = u.User.Username(), password
 		}
-		r.secrets.hide(password)
+		r.secrets.Add(password)
 		u.User = nil
 	}
-	r.secrets.hide(r.ref.Auth.Password, r.ref.Auth.BearerToken)
+	r.secrets.Add(r.ref.Auth.Password, r.ref.Auth.BearerToken)
 	for _, values := range u.Query() {
-		r.secrets.hide(values...) // some repositories expect a token there
+		r.secrets.Add(values...) // some repositories expect a token there
 	}
 	shown := *u
 	shown.RawQuery, shown.Fragment = "", ""

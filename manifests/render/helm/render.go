@@ -116,7 +116,7 @@ type LeftOut struct {
 // *InvalidError, *render.InputError, or wrap ErrLimit.
 func Render(ctx context.Context, req Request) (*Result, error) {
 	var hidden secrets
-	hidden.hide(req.Redact...)
+	hidden.Add(req.Redact...)
 	j := &job{Request: req, limits: req.Limits.withDefaults(), hidden: hidden}
 	if req.Limits == (Limits{}) {
 		j.limits = req.Chart.limits.withDefaults()
@@ -172,7 +172,7 @@ func (j *job) check() error {
 
 // shown returns an error without secrets.
 func (j *job) shown(err error) error {
-	if len(j.hidden) == 0 {
+	if len(j.hidden.Secrets) == 0 {
 		return err
 	}
 	text := j.hidden.clean(err.Error())

@@ -13,6 +13,7 @@ import (
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
 
 	"github.com/refloat-dev/refloat/internal/defect"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // shownFaults limits how many faults of values are listed.
@@ -109,10 +110,7 @@ func listed(e *jsonschema.ValidationError) []string {
 	visit(e)
 	slices.Sort(faults)
 	faults = slices.Compact(faults)
-	if more := len(faults) - shownFaults; more > 0 {
-		faults = append(faults[:shownFaults], fmt.Sprintf("and %d more", more))
-	}
-	return faults
+	return text.First(faults, shownFaults)
 }
 
 // article adds the article to JSON types.
@@ -120,7 +118,7 @@ func article(types ...string) string {
 	named := make([]string, len(types))
 	for i, name := range types {
 		named[i] = "a " + name
-		if strings.HasPrefix(name, "integer") || strings.HasPrefix(name, "array") || strings.HasPrefix(name, "object") {
+		if text.HasAnyPrefix(name, "integer", "array", "object") {
 			named[i] = "an " + name
 		}
 	}

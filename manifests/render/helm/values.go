@@ -9,6 +9,7 @@ import (
 	"helm.sh/helm/v4/pkg/strvals"
 
 	"github.com/refloat-dev/refloat/internal/defect"
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // mostValues limits the size of a values file.
@@ -158,23 +159,11 @@ func guarded(name string, parse func() error) (err error) {
 // become floating-point numbers, which templates print differently. Flux and Argo CD pass values in
 // this form.
 func copied(values map[string]any) map[string]any {
-	out := make(map[string]any, len(values))
-	for k, v := range values {
-		out[k] = copiedValue(v)
-	}
-	return out
+	return nested.ConvertLeaves(values, integerAsFloat).(map[string]any)
 }
 
-func copiedValue(v any) any {
+func integerAsFloat(v any) any {
 	switch v := v.(type) {
-	case map[string]any:
-		return copied(v)
-	case []any:
-		out := make([]any, len(v))
-		for i := range v {
-			out[i] = copiedValue(v[i])
-		}
-		return out
 	case int64:
 		return float64(v)
 	case int:

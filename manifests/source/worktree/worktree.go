@@ -18,6 +18,8 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/cache"
 	"github.com/go-git/go-git/v5/storage/filesystem"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Tree is the working tree of a Git repository, or a plain directory.
@@ -117,7 +119,7 @@ func (t *Tree) Resolve(revision string) (string, error) {
 	if t.repo == nil {
 		return "", fmt.Errorf("%s is not a Git repository", t.Root)
 	}
-	if strings.Contains(revision, "@{") || strings.Contains(revision, ":") { // go-git drops these parts, so main@{1} would be main
+	if text.ContainsAny(revision, "@{", ":") { // go-git drops these parts, so main@{1} would be main
 		return "", errors.New("this form of revision is not supported. Use a commit, a branch or a tag")
 	}
 	commit, err := t.repo.ResolveRevision(plumbing.Revision(revision))

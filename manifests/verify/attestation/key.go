@@ -9,10 +9,11 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/x509"
-	"encoding/hex"
 	"encoding/pem"
 	"errors"
 	"fmt"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // maxKey limits the size of a key file in bytes.
@@ -176,6 +177,5 @@ func keyID(public crypto.PublicKey) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("identify the key: %w", err)
 	}
-	sum := sha256.Sum256(spki)
-	return hex.EncodeToString(sum[:]), nil
+	return text.Digest(spki), nil
 }

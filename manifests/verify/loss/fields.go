@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
@@ -76,7 +77,7 @@ func (j *judge) ours(manager string) bool {
 
 // ofThisCluster reports whether the value of a path only applies to this cluster.
 func ofThisCluster(path string) bool {
-	return strings.HasPrefix(path, "metadata.ownerReferences") || strings.HasPrefix(path, "metadata.finalizers")
+	return text.HasAnyPrefix(path, "metadata.ownerReferences", "metadata.finalizers")
 }
 
 // passing contains fields that are only set temporarily, while a node is drained or a workload

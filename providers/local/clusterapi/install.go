@@ -2,8 +2,6 @@ package clusterapi
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -22,6 +20,7 @@ import (
 	watchtools "k8s.io/client-go/tools/watch"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // inParallel is the number of definitions to install at the same time. The API server compiles a
@@ -83,8 +82,7 @@ func install(
 	if err != nil {
 		return err
 	}
-	sum := sha256.Sum256(spec)
-	digest := hex.EncodeToString(sum[:])
+	digest := text.Digest(spec)
 	metav1.SetMetaDataAnnotation(&wanted.ObjectMeta, keys.AnnotationInstalledDigest, digest)
 
 	live, err := client.Create(ctx, wanted, metav1.CreateOptions{})

@@ -63,11 +63,7 @@ func (k pki) authorities(name string, wanted *Authorities, now time.Time) (*Auth
 	case reflect.DeepEqual(wanted, kept):
 		return kept, nil
 	}
-	data, err := json.Marshal(wanted)
-	if err != nil {
-		return nil, fmt.Errorf("encode the CA keys of %s: %w", name, err)
-	}
-	return wanted, process.WriteFile(path, data)
+	return wanted, process.WriteJSON(path, wanted)
 }
 
 // ReadAuthorities returns the CA keys of the control plane in dir, or fs.ErrNotExist.
@@ -121,11 +117,7 @@ func (k pki) issue(a *Authorities, cluster string, e Endpoint, now time.Time) (s
 	// This file is written last. If it is missing after a crash, all certificates are created
 	// again.
 	made := leaves{Digest: inputs, NotAfter: now.Add(leafValidity).UTC().Truncate(time.Second)}
-	data, err := json.Marshal(made)
-	if err != nil {
-		return "", err
-	}
-	return leavesVersion(made), process.WriteFile(stamp, data)
+	return leavesVersion(made), process.WriteJSON(stamp, made)
 }
 
 func (k pki) files(a *Authorities, cluster string, e Endpoint, now time.Time) (map[string][]byte, error) {

@@ -162,11 +162,7 @@ func (r registry) reserve(ctx context.Context, dir string, had int, free func(in
 			return 0, err
 		}
 	}
-	data, err := json.Marshal(reservation{Dir: dir})
-	if err != nil {
-		return 0, err
-	}
-	return port, process.WriteFile(r.file(port), data)
+	return port, process.WriteJSON(r.file(port), reservation{Dir: dir})
 }
 
 func (r registry) release(ctx context.Context, dir string) error {

@@ -41,11 +41,7 @@ func readState(dir string) (state, error) {
 }
 
 func writeState(dir string, s state) error {
-	data, err := json.MarshalIndent(s, "", "  ")
-	if err != nil {
-		return err
-	}
-	return process.WriteFile(statePath(dir), append(data, '\n'))
+	return process.WriteJSON(statePath(dir), s)
 }
 
 // overwriteState is not atomic, but uses the block that the file already has.

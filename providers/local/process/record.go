@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"github.com/refloat-dev/refloat/internal/atomicfile"
 )
 
 // maxRecord is the maximum size of a record file. Records have about a tenth of it.
@@ -14,31 +16,24 @@ const maxRecord = 64 << 10
 
 // WriteFile replaces a file atomically, with mode 0600. After a crash, path has either all of data
 // or the old content.
-func WriteFile(path string, data []byte) (err error) {
-	tmp, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
+func WriteFile(path string, data []byte) error {
+	err := atomicfile.Write(path, data, os.Rename)
+	if err == nil {
+		err = syncDir(filepath.Dir(path))
+	}
 	if err != nil {
 		return fmt.Errorf("write %s: %w", path, err)
 	}
-	defer func() {
-		if err != nil {
-			tmp.Close()
-			os.Remove(tmp.Name())
-			err = fmt.Errorf("write %s: %w", path, err)
-		}
-	}()
-	if _, err := tmp.Write(data); err != nil {
-		return err
+	return nil
+}
+
+// WriteJSON is like WriteFile, but writes a value as JSON.
+func WriteJSON(path string, value any) error {
+	data, err := json.MarshalIndent(value, "", "  ")
+	if err != nil {
+		return fmt.Errorf("encode %s: %w", path, err)
 	}
-	if err := tmp.Sync(); err != nil {
-		return err
-	}
-	if err := tmp.Close(); err != nil {
-		return err
-	}
-	if err := os.Rename(tmp.Name(), path); err != nil {
-		return err
-	}
-	return syncDir(filepath.Dir(path))
+	return WriteFile(path, append(data, '\n'))
 }
 
 // syncDir makes a rename in dir durable.
@@ -52,11 +47,7 @@ func syncDir(dir string) error {
 }
 
 func writeRecord(r Record) error {
-	data, err := json.MarshalIndent(r, "", "  ")
-	if err != nil {
-		return fmt.Errorf("encode the record of %s: %w", r.Name, err)
-	}
-	return WriteFile(recordPath(r.Dir, r.Name), append(data, '\n'))
+	return WriteJSON(recordPath(r.Dir, r.Name), r)
 }
 
 // readRecord returns the record of name in dir, or fs.ErrNotExist. An invalid record counts as

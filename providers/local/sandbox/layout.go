@@ -183,9 +183,5 @@ func Audited(dir string) bool {
 }
 
 func (l layout) writeSettings(s settings) error {
-	data, err := json.MarshalIndent(s, "", "  ")
-	if err != nil {
-		return err
-	}
-	return process.WriteFile(l.settings(), append(data, '\n'))
+	return process.WriteJSON(l.settings(), s)
 }

@@ -12,6 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
@@ -59,8 +60,7 @@ func (f *Fleet) claim(key types.NamespacedName, authorities *controlplane.Author
 	if err := f.makeDirectory(key); err != nil {
 		return err
 	}
-	sum := sha256.Sum256(authorities.CA.Cert)
-	want := hex.EncodeToString(sum[:])
+	want := words.Digest(authorities.CA.Cert)
 	path := filepath.Join(f.directory(key), authorityFile)
 	have, err := os.ReadFile(path)
 	switch {

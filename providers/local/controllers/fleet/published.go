@@ -29,11 +29,7 @@ type Published struct {
 
 // Publish records the proxy of a control plane until Purge. Call it after Reserve.
 func (f *Fleet) Publish(p Published) error {
-	data, err := json.Marshal(p)
-	if err != nil {
-		return err
-	}
-	return process.WriteFile(filepath.Join(f.directory(p.Cluster), publishedFile), data)
+	return process.WriteJSON(filepath.Join(f.directory(p.Cluster), publishedFile), p)
 }
 
 // Published returns the recorded proxies, also those of an earlier program. If some cannot be read,

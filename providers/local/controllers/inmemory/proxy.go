@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
@@ -114,5 +115,5 @@ func aboutMachines(agent, path string) bool {
 		return true
 	}
 	return strings.Contains(agent, "cluster-api-") &&
-		(path == "/" || strings.HasPrefix(path, "/api/v1/nodes") || strings.HasPrefix(path, "/api/v1/pods"))
+		(path == "/" || text.HasAnyPrefix(path, "/api/v1/nodes", "/api/v1/pods"))
 }
