@@ -63,7 +63,7 @@ func TestRemedies(t *testing.T) {
 		"refloat lint": func(w *world) {
 			w.engine.renderErr = engine.InputFault("StateInvalid", errors.New("a.yaml:3: no kind"))
 		},
-		"create the Secret":        func(w *world) { w.must(w.store.Store.Delete(t.Context(), w.secret("age"))) },
+		"create the Secret":         func(w *world) { w.must(w.store.Store.Delete(t.Context(), w.secret("age"))) },
 		"refloat plan plan --drill": func(w *world) { w.engine.renderErr = recovery.Faultf("DrillRefused", "a Secret") },
 	} {
 		w := newWorld(t)
