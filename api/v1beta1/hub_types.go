@@ -80,7 +80,7 @@ type Hub struct {
 	// +optional
 	Announce bool `json:"announce,omitempty"`
 	// Timeout is how long a run tries to register the cluster. Then it continues with a warning.
-	// The default is 10m. One attempt may take 30s.
+	// The default is 10m. If it is set, a hook may take that long to answer, and otherwise 30s.
 	//
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"

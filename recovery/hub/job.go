@@ -115,7 +115,7 @@ func (c Caller) kubeconfig(ctx context.Context, scope recovery.Scope, hub v1beta
 }
 
 func hookOf(hub v1beta1.Hub) v1beta1.Hook {
-	return v1beta1.Hook{URL: hub.URL, SecretRef: hub.SecretRef}
+	return v1beta1.Hook{URL: hub.URL, SecretRef: hub.SecretRef, Timeout: hub.Timeout}
 }
 
 func (c Caller) callHook(ctx context.Context, scope recovery.Scope, r Request) (answer recovery.Answer, err error) {

@@ -901,7 +901,7 @@ spec:
                     timeout:
                       description: |-
                         Timeout is how long a run tries to register the cluster. Then it continues with a warning.
-                        The default is 10m. One attempt may take 30s.
+                        The default is 10m. If it is set, a hook may take that long to answer, and otherwise 30s.
                       type: string
                       x-kubernetes-validations:
                       - message: must be longer than 0s and at most 1h
