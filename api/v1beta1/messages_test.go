@@ -15,7 +15,7 @@ import (
 
 var (
 	// searchCall matches the functions that search a text.
-	searchCall = regexp.MustCompile(`^strings\.(Contains|HasPrefix|HasSuffix|Cut|CutPrefix|CutSuffix|Index|LastIndex)$|\.(MatchString|Find\w*String\w*)$`)
+	searchCall = regexp.MustCompile(`^strings\.(Contains|HasPrefix|HasSuffix|Cut|CutPrefix|CutSuffix|Index|LastIndex)$|^text\.(ContainsAny|HasAnyPrefix)$|\.(MatchString|Find\w*String\w*)$`)
 	// messageValue matches the usual names of a message.
 	messageValue = regexp.MustCompile(`(^|\.)([mM]essage|[rR]eason|[wW]aiting|[wW]hy|ErrorMessage|For|Detail|Error\(\))$`)
 	// notForWords matches calls that take the first line of a message, or check the form of a reason.

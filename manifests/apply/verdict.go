@@ -154,6 +154,7 @@ var ambiguous = []string{
 	"no params found for pol", // the same
 }
 
+// Foreign text: the admission plugins of the API server give no cause for most refusals.
 func judgeForbidden(s metav1.Status) verdict {
 	terminating := apierrors.HasStatusCause(&apierrors.StatusError{ErrStatus: s}, "NamespaceTerminating")
 	if terminating || text.ContainsAny(s.Message, transient...) {

@@ -152,6 +152,8 @@ func offers(adv *packp.AdvRefs, commit plumbing.Hash) bool {
 }
 
 // refused reports whether the server rejected the request for this object.
+//
+// Foreign text: git upload-pack says so only in words.
 func refused(err error) bool {
 	var line *pktline.ErrorLine
 	if errors.As(err, &line) {
