@@ -322,7 +322,7 @@ func metricsFor(address string, own *rest.Config) server.Options {
 
 // caches limits the caches to the shard and the namespace of the controller, if it has them.
 func (o *controllerOptions) caches(config *rest.Config) (cache.Options, error) {
-	var options cache.Options
+	options := cache.Options{DefaultTransform: cache.TransformStripManagedFields()}
 	if o.only != "" {
 		options.DefaultNamespaces = map[string]cache.Config{o.only: {}}
 	}

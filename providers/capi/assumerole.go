@@ -18,6 +18,8 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	rbacv1ac "k8s.io/client-go/applyconfigurations/rbac/v1"
 	"k8s.io/client-go/kubernetes"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	rbacv1client "k8s.io/client-go/kubernetes/typed/rbac/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/transport"
 	"k8s.io/client-go/util/retry"
@@ -61,8 +63,8 @@ func (w *Workloads) AssumeRoleWith(ctx context.Context, admin *rest.Config, role
 	if err != nil {
 		return nil, err
 	}
-	l := &tokenIssuer{access: access, role: role, rights: rights, life: tokenLife, now: w.clusters.Clock.Now}
-	made, err := l.ensure(ctx)
+	l := &tokenIssuer{core: access.CoreV1(), role: role, rights: rights, life: tokenLife, now: w.clusters.Clock.Now}
+	made, err := l.ensure(ctx, access.RbacV1())
 	if err != nil {
 		return nil, l.failed(admin, "create", err)
 	}
@@ -80,7 +82,8 @@ func (w *Workloads) AssumeRoleWith(ctx context.Context, admin *rest.Config, role
 
 // tokenIssuer creates one account and its tokens.
 type tokenIssuer struct {
-	access kubernetes.Interface
+	// core is not a whole clientset, which takes 30 KiB, because the heartbeat keeps an issuer for each cluster.
+	core   corev1client.CoreV1Interface
 	role   Role
 	rights rights
 	life   time.Duration
@@ -97,9 +100,9 @@ func (l *tokenIssuer) failed(admin *rest.Config, verb string, err error) error {
 
 // ensure creates the account with the rights of this version of Refloat, if needed. The account is
 // written last, so if it exists, its rights exist, too.
-func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
+func (l *tokenIssuer) ensure(ctx context.Context, rbac rbacv1client.RbacV1Interface) (made bool, err error) {
 	digest := l.rights.digest(l.role)
-	accounts := l.access.CoreV1().ServiceAccounts(metav1.NamespaceSystem)
+	accounts := l.core.ServiceAccounts(metav1.NamespaceSystem)
 	found, err := accounts.Get(ctx, string(l.role), metav1.GetOptions{})
 	if err == nil && found.Annotations[keys.AnnotationRights] == digest {
 		return false, nil
@@ -108,7 +111,6 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 		return false, err
 	}
 	labels := map[string]string{keys.LabelAccess: "true"}
-	rbac := l.access.RbacV1()
 	if len(l.rights.rules) > 0 {
 		role := rbacv1ac.ClusterRole(l.role.clusterWide()).WithLabels(labels)
 		for _, r := range l.rights.rules {
@@ -163,7 +165,7 @@ func (l *tokenIssuer) Token() (*oauth2.Token, error) {
 	err := retry.OnError(retry.DefaultBackoff, undecided, func() (err error) {
 		ctx, cancel := context.WithTimeout(ctx, tokenRequestTimeout)
 		defer cancel()
-		answer, err = l.access.CoreV1().ServiceAccounts(metav1.NamespaceSystem).CreateToken(ctx, string(l.role), request, metav1.CreateOptions{})
+		answer, err = l.core.ServiceAccounts(metav1.NamespaceSystem).CreateToken(ctx, string(l.role), request, metav1.CreateOptions{})
 		return err
 	})
 	if err != nil {

@@ -72,7 +72,7 @@ func (w *Workloads) UserToken(ctx context.Context, admin *rest.Config, u User) (
 	if err != nil {
 		return "", nil, err
 	}
-	l := &tokenIssuer{access: access, role: Role(u.account()), life: UserTokenLife, now: w.clusters.Clock.Now}
+	l := &tokenIssuer{core: access.CoreV1(), role: Role(u.account()), life: UserTokenLife, now: w.clusters.Clock.Now}
 	account := corev1ac.ServiceAccount(u.account(), metav1.NamespaceSystem).WithLabels(map[string]string{keys.LabelAccess: "true"}).
 		WithAnnotations(map[string]string{keys.AnnotationUser: u.Name}).WithAutomountServiceAccountToken(false)
 	if _, err := access.CoreV1().ServiceAccounts(metav1.NamespaceSystem).Apply(ctx, account, applyingAccess); err != nil {

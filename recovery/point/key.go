@@ -54,6 +54,8 @@ type Key struct {
 	signing  []byte
 	// file is where the next process reads the key; empty if that is unknown.
 	file string
+	// All runs share the encoders, because each takes megabytes. pointEncoder has the dictionary for points.
+	encoder, pointEncoder *zstd.Encoder
 }
 
 // ReadKey reads a key from a file. The name may be the key itself by mistake, so only a file that exists is named.
@@ -112,7 +114,11 @@ func ParseKey(file []byte) (*Key, error) {
 		return nil, invalid
 	}
 	signing, err := hkdf.Key(sha256.New, []byte(identity.String()), nil, "refloat.dev/recovery-points", sha256.Size)
-	return &Key{identity: identity, signing: signing}, err
+	encoder, encoderErr := newEncoder()
+	pointEncoder, pointErr := newEncoder(
+		zstd.WithEncoderDictRaw(usualPointID, []byte(usualPoint)), zstd.WithEncoderLevel(zstd.SpeedBetterCompression))
+	key := &Key{identity: identity, signing: signing, encoder: encoder, pointEncoder: pointEncoder}
+	return key, errors.Join(err, encoderErr, pointErr)
 }
 
 // NewKeyFile returns the content of a file with a new key.
@@ -165,17 +171,18 @@ func (k *Key) seal(purpose string, content []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	options := []zstd.EOption{zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true), zstd.WithWindowSize(window)}
+	encoder := k.encoder
 	if purpose == forPoint {
-		options = append(options, zstd.WithEncoderDictRaw(usualPointID, []byte(usualPoint)), zstd.WithEncoderLevel(zstd.SpeedBetterCompression))
+		encoder = k.pointEncoder
 	}
-	compressed, err := zstd.NewWriter(encrypted, options...)
-	if err != nil {
-		return nil, err
-	}
-	_, err = compressed.Write(content)
-	err = errors.Join(err, compressed.Close(), encrypted.Close())
+	_, err = encrypted.Write(encoder.EncodeAll(content, nil))
+	err = errors.Join(err, encrypted.Close())
 	return file.Bytes(), err
+}
+
+func newEncoder(options ...zstd.EOption) (*zstd.Encoder, error) {
+	common := []zstd.EOption{zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true), zstd.WithWindowSize(window)}
+	return zstd.NewWriter(nil, append(common, options...)...)
 }
 
 // window limits the memory for compression.

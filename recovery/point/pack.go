@@ -117,12 +117,12 @@ func writePack(known, wanted map[string][]byte, hashes []string) ([]byte, error)
 	for _, i := range positions {
 		content, dictionary = binary.AppendUvarint(content, uint64(i)), append(dictionary, known[sorted[i]]...)
 	}
-	options := []zstd.EOption{zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true), zstd.WithWindowSize(window)}
+	var options []zstd.EOption
 	if len(dictionary) > 0 { // the default level forgets the start of a large dictionary
 		options = append(options,
 			zstd.WithEncoderDictRaw(0, dictionary), zstd.WithWindowSize(2*maxDictionary), zstd.WithEncoderLevel(zstd.SpeedBetterCompression))
 	}
-	encoder, err := zstd.NewWriter(nil, options...)
+	encoder, err := newEncoder(options...)
 	if err != nil {
 		return nil, err
 	}

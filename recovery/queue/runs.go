@@ -71,15 +71,14 @@ func Fields() map[string]client.IndexerFunc {
 		fieldPlan:      of(func(run *v1beta1.RecoveryRun) string { return run.Spec.PlanRef.Name }),
 		fieldOperation: of(func(run *v1beta1.RecoveryRun) string { return string(run.Spec.Operation) }),
 		fieldSystem:    of(func(run *v1beta1.RecoveryRun) string { return string(target(run).KubeSystemUID) }),
+		fieldUnderWay:  underWay,
 	}
 }
 
 // Index adds the fields of runs and plans to a cache. Call it once for each manager, before you add
 // controllers.
 func Index(ctx context.Context, indexer client.FieldIndexer) error {
-	fields := Fields()
-	fields[fieldUnderWay] = underWay
-	for field, value := range fields {
+	for field, value := range Fields() {
 		if err := indexer.IndexField(ctx, &v1beta1.RecoveryRun{}, field, value); err != nil {
 			return fmt.Errorf("index runs by %s: %w", field, err)
 		}

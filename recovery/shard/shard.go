@@ -89,7 +89,6 @@ func (r Role) Labels() map[string]string {
 func (r Role) Cached(config *rest.Config) (map[client.Object]cache.ByObject, error) {
 	all := queue.Cached()
 	if !r.IsShard() {
-		all[&v1beta1.ClusterRecord{}] = cache.ByObject{Transform: cache.TransformStripManagedFields()}
 		return all, nil
 	}
 	c, err := client.New(config, client.Options{})

@@ -37,20 +37,25 @@ func (r *Observer) turn(ctx context.Context, o recovery.Observation) (string, er
 	if t.taken == nil {
 		t.taken = map[types.UID]time.Time{}
 	}
-	all := &v1beta1.RecoveryRunList{}
-	if err := r.Client.List(ctx, all, queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
-		return "", fmt.Errorf("list the runs that wait: %w", err)
+	// Usually the few runs that are under way have all places, so a long queue is not read by each of its runs.
+	for _, selected := range []client.ListOption{queue.UnderWay(), queue.Unfinished()} {
+		runs := &v1beta1.RecoveryRunList{}
+		if err := r.Client.List(ctx, runs, selected, client.UnsafeDisableDeepCopy); err != nil {
+			return "", fmt.Errorf("list the runs that wait: %w", err)
+		}
+		t.drop(runs.Items, o.Now)
+		taken := make(map[types.UID]bool, len(t.taken))
+		for uid := range t.taken {
+			taken[uid] = true
+		}
+		if behind := queue.Behind(o.Run, runs.Items, taken, r.MaxActive); behind != "" {
+			return behind, nil
+		}
 	}
-	t.drop(all.Items, o.Now)
-	taken := make(map[types.UID]bool, len(t.taken))
-	for uid := range t.taken {
-		taken[uid] = true
-	}
-	behind := queue.Behind(o.Run, all.Items, taken, r.MaxActive)
-	if behind == "" && o.Lock.State == recovery.LockFree {
+	if o.Lock.State == recovery.LockFree {
 		t.taken[o.Run.UID] = o.Now
 	}
-	return behind, nil
+	return "", nil
 }
 
 // drop frees the places of runs that have started. Other places are freed after turnLasts.
