@@ -52,8 +52,8 @@ type Fleet struct {
 	plane  *controlplane.Plane
 	driver *driver
 	exited chan error
-	// evaluates is true for an older build, whose plans have spec.evaluate and status.recoverability instead of check.
-	evaluates bool
+	// olderAPI is true for a build whose plans and schedules have the fields of commit 36f0c755.
+	olderAPI bool
 	// stops are called in reverse order.
 	stops []func() error
 }
@@ -132,7 +132,7 @@ func (f *Fleet) install(ctx context.Context, other []*apiextensionsv1.CustomReso
 	}
 	for _, d := range other {
 		if d.Spec.Names.Kind == "RecoveryPlan" {
-			_, f.evaluates = d.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["evaluate"]
+			_, f.olderAPI = d.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["evaluate"]
 		}
 	}
 	if err := clusterapi.Install(ctx, f.Config, slices.Concat(own, core, local)); err != nil {

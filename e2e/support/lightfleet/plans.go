@@ -2,19 +2,19 @@ package lightfleet
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/wait"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
@@ -23,7 +23,7 @@ func (f *Fleet) CreatePlans(ctx context.Context, n int, check map[string]any) er
 	settings := map[string]any{"images": v1beta1.ImagesSkip}
 	maps.Copy(settings, check)
 	field := "check"
-	if f.evaluates {
+	if f.olderAPI {
 		field = "evaluate"
 	}
 	for i := range n {
@@ -63,22 +63,30 @@ func (f *Fleet) Request(ctx context.Context, plan, suffix string, operation v1be
 // Schedule makes the one schedule of all plans rebuild them or tear them down in the next minute.
 func (f *Fleet) Schedule(ctx context.Context, operation v1beta1.Operation, concurrency int) error {
 	next := time.Now().UTC().Add(time.Minute + 3*time.Second)
-	at := func(t time.Time) map[string]any {
-		return map[string]any{"cron": t.Format("4 15 * * *")}
-	}
 	due, other := "rebuild", "teardown"
 	if operation == v1beta1.OperationTeardown {
 		due, other = other, due
+	}
+	spec := map[string]any{
+		"planSelector": map[string]any{"matchLabels": map[string]any{"tier": "dev"}},
+		"timeZone":     "UTC",
+		"concurrency":  int64(concurrency),
+	}
+	const deadline = "6h" // a night with 1,000 clusters can take an hour
+	for field, at := range map[string]time.Time{due: next, other: next.Add(12 * time.Hour)} {
+		times := map[string]any{"cron": at.Format("4 15 * * *")}
+		if f.olderAPI {
+			times["missed"] = map[string]any{"deadline": deadline}
+		} else {
+			spec["startingDeadline"] = deadline
+		}
+		spec[field] = times
 	}
 	schedule := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": v1beta1.GroupVersion.String(),
 		"kind":       "RecoverySchedule",
 		"metadata":   map[string]any{"namespace": Namespace, "name": "nights"},
-		"spec": map[string]any{
-			"planSelector": map[string]any{"matchLabels": map[string]any{"tier": "dev"}}, "timeZone": "UTC", "concurrency": int64(concurrency),
-			"startingDeadline": "6h", // a night with 1,000 clusters can take an hour
-			due:                at(next), other: at(next.Add(12 * time.Hour)),
-		},
+		"spec":       spec,
 	}}
 	return f.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(schedule), client.FieldOwner("lightfleet"))
 }
@@ -134,7 +142,7 @@ func (f *Fleet) AwaitPlans(ctx context.Context, n int, holds func(*v1beta1.Recov
 // plans reads the plans from the cache. The status of an older build gets the names of this one.
 func (f *Fleet) plans(ctx context.Context) (*v1beta1.RecoveryPlanList, error) {
 	all := &v1beta1.RecoveryPlanList{}
-	if !f.evaluates {
+	if !f.olderAPI {
 		return all, f.Cache.List(ctx, all, client.UnsafeDisableDeepCopy)
 	}
 	older := &unstructured.UnstructuredList{}
@@ -142,11 +150,28 @@ func (f *Fleet) plans(ctx context.Context) (*v1beta1.RecoveryPlanList, error) {
 	if err := f.Cache.List(ctx, older, client.UnsafeDisableDeepCopy); err != nil {
 		return all, err
 	}
-	raw, err := older.MarshalJSON()
-	if err != nil {
-		return all, err
+	for i := range older.Items {
+		plan, err := fromOlderAPI(&older.Items[i])
+		if err != nil {
+			return all, err
+		}
+		all.Items = append(all.Items, plan)
 	}
-	renamed := strings.NewReplacer(
-		`"recoverability":`, `"check":`, `"evaluatedAt":`, `"checkedAt":`, `"asked":`, `"lastHandledRequest":`, `"blockers":`, `"findings":`)
-	return all, json.Unmarshal([]byte(renamed.Replace(string(raw))), all)
+	return all, nil
+}
+
+// fromOlderAPI converts the fields of a plan that the benchmarks wait for.
+func fromOlderAPI(older *unstructured.Unstructured) (v1beta1.RecoveryPlan, error) {
+	status := map[string]any{}
+	if check := nested.Map(older.Object, "status", "recoverability"); check != nil {
+		status["check"] = map[string]any{
+			"checkedAt": check["evaluatedAt"], "commit": check["commit"], "lastHandledRequest": check["asked"], "findings": check["blockers"],
+		}
+	}
+	if last := nested.Map(older.Object, "status", "lastRun"); last != nil {
+		status["lastRuns"] = []any{map[string]any{"finishedAt": last["finishedAt"]}}
+	}
+	plan := v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: older.GetName(), Labels: older.GetLabels()}}
+	err := runtime.DefaultUnstructuredConverter.FromUnstructured(status, &plan.Status)
+	return plan, err
 }
