@@ -87,7 +87,8 @@ func TestRestore(t *testing.T) {
 	for what, is := range map[string][2]string{
 		"mark":                  {cluster.GetAnnotations()["refloat.dev/incarnation"], uid + "/system"},
 		"provider's annotation": {cluster.GetAnnotations()["provider.example/id"], uidPrefix + "1"},
-		"cluster of the plan":   {nested.String(plan.Object, "status", "active", "uid"), uid},
+		"cluster of the plan":   {nested.String(plan.Object, "status", "active", "cluster"), "dev"},
+		"cluster of the record": {nested.String(read(8).Object, "spec", "incarnation", "uid"), uid},
 		"time of the backup":    {plan.GetAnnotations()[keys.AnnotationRestored], "2001-09-09T01:46:40Z"},
 		"earlier author":        {plan.GetAnnotations()["refloat.dev/earlier-authors"], "ana"},
 		"failure of the run":    {nested.String(run.Object, "status", "failure", "reason"), v1beta1.ReasonRestored},

@@ -31,12 +31,12 @@ const fleet = `
 {apiVersion: v1, kind: Namespace, metadata: {name: fleet, uid: "@0"}}
 {apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: dev, namespace: fleet, uid: "@1", annotations: {refloat.dev/incarnation: "@1/system", provider.example/id: "@1"}}, spec: {controlPlaneEndpoint: {host: dev.example.com, port: 443}}}
 {apiVersion: v1, kind: Secret, metadata: {name: owned, namespace: fleet, uid: "@2", ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, name: dev, uid: "@1"}, {apiVersion: v1, kind: Pod, name: gone, uid: "@f"}]}}
-{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: dev, namespace: fleet, uid: "@3", generation: 4, annotations: {refloat.dev/changed-by: ana}}, spec: {source: {url: "https://git.example.com/a", ref: {branch: main}, secretRef: {name: git}}, cluster: {name: dev, path: c}, state: [{path: s}]}, status: {active: {plan: dev, cluster: dev, uid: "@1", epoch: 2}}}
+{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: dev, namespace: fleet, uid: "@3", generation: 4, annotations: {refloat.dev/changed-by: ana}}, spec: {source: {url: "https://git.example.com/a", ref: {branch: main}, secretRef: {name: git}}, cluster: {name: dev, path: c}, state: [{path: s}]}, status: {active: {plan: dev, cluster: dev, epoch: 2}}}
 {apiVersion: refloat.dev/v1beta1, kind: RecoveryRun, metadata: {name: old, namespace: fleet, uid: "@4", finalizers: [refloat.dev/run]}, spec: {planRef: {name: dev}, operation: Teardown, requestedBy: ana}}
 {apiVersion: refloat.dev/v1beta1, kind: RecoverySchedule, metadata: {name: nights, namespace: fleet, uid: "@5"}, spec: {planSelector: {matchLabels: {a: b}}, timeZone: UTC, rebuild: {cron: "0 8 * * *"}}}
 {apiVersion: v1, kind: Secret, metadata: {name: git, namespace: fleet, uid: "@6"}, data: {password: Y2FuYXJ5}}
 {apiVersion: v1, kind: Secret, metadata: {name: dev-ca, namespace: fleet, uid: "@7"}}
-{apiVersion: refloat.dev/v1beta1, kind: ClusterRecord, metadata: {name: dev, namespace: fleet, uid: "@8"}, spec: {holder: {name: old, uid: "@4"}, incarnation: {uid: "@1", rebuilt: {commit: abc, planUID: "@3", planGeneration: 4, at: "2020-01-01T00:00:00Z"}}, active: {plan: dev, cluster: dev, uid: "@1", epoch: 2}}}
+{apiVersion: refloat.dev/v1beta1, kind: ClusterRecord, metadata: {name: dev, namespace: fleet, uid: "@8"}, spec: {holder: {name: old, uid: "@4"}, incarnation: {uid: "@1", rebuilt: {commit: abc, planUID: "@3", planGeneration: 4, at: "2020-01-01T00:00:00Z"}}, active: {plan: dev, cluster: dev, epoch: 2}}}
 {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: refloat-dev, namespace: fleet, uid: "@9"}}
 {apiVersion: v1, kind: Secret, metadata: {name: unrelated, namespace: fleet, uid: "@a"}}`
 

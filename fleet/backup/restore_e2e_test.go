@@ -34,6 +34,9 @@ func TestRestoreClassAndStoppedCluster(t *testing.T) {
 			t.Errorf("the notes are %q, want three, and one with %q", notes, want)
 		}
 	}
+	if pinned, plan := nested.String(read(8).Object, "status", "pinned", "planUID"), read(7); pinned != string(plan.GetUID()) {
+		t.Errorf("the run has the plan UID %q, want the new one, %s", pinned, plan.GetUID())
+	}
 	if ca := read(5); nested.String(ca.Object, "data", "tls.key") != "b2xk" || len(ca.GetOwnerReferences()) != 1 || nested.String(read(6).Object, "data", "tls.key") == "b2xk" {
 		t.Error("want the CA of the backup with its owner, and the new credentials")
 	}
