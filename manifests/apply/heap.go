@@ -1,10 +1,10 @@
 package apply
 
 // minHeap implements heap.Interface.
-type minHeap[T interface{ before(other T) bool }] []T
+type minHeap[T interface{ Before(other T) bool }] []T
 
 func (h minHeap[T]) Len() int           { return len(h) }
-func (h minHeap[T]) Less(i, j int) bool { return h[i].before(h[j]) }
+func (h minHeap[T]) Less(i, j int) bool { return h[i].Before(h[j]) }
 func (h minHeap[T]) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
 func (h *minHeap[T]) Push(x any)        { *h = append(*h, x.(T)) }
 func (h *minHeap[T]) Pop() any {

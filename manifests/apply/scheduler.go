@@ -214,8 +214,8 @@ func (s *scheduler) unmet(i int) (order.Edge, bool) {
 
 type queued struct{ node, weight int }
 
-// before puts the longest chain first, and then follows the order of the graph.
-func (q queued) before(other queued) bool {
+// Before puts the longest chain first, and then follows the order of the graph.
+func (q queued) Before(other queued) bool {
 	if q.weight != other.weight {
 		return q.weight > other.weight
 	}

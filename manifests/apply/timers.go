@@ -14,7 +14,7 @@ type timerEntry struct {
 	item int
 }
 
-func (e timerEntry) before(other timerEntry) bool { return e.at.Before(other.at) }
+func (e timerEntry) Before(other timerEntry) bool { return e.at.Before(other.at) }
 
 func (t *timers) add(at time.Time, item int) { heap.Push(&t.heap, timerEntry{at: at, item: item}) }
 
