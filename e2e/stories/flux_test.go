@@ -52,8 +52,8 @@ func (f fluxRepository) serveCharts(t *testing.T) (mirrors string) {
 
 // fluxReport has additional fields of a report that these tests need.
 type fluxReport struct {
-	Charts []struct{ Repository, Name, Requested, Version, Digest string } `json:"charts"`
-	Waves  []struct {
+	Sources []struct{ URL, Chart, Version, Digest string } `json:"sources"`
+	Waves   []struct {
 		Number  int `json:"number"`
 		Objects []struct {
 			ID string `json:"id"`
@@ -75,10 +75,10 @@ func rebuildFromFlux(t *testing.T, f fluxRepository) {
 				t.Fatal(err)
 			}
 			var charts []string
-			for _, c := range r.Charts {
-				charts = append(charts, strings.TrimSpace(c.Repository+" "+c.Name)+" "+c.Version)
+			for _, c := range r.Sources {
+				charts = append(charts, strings.TrimSpace(c.URL+" "+c.Chart)+" "+c.Version)
 				if !strings.HasPrefix(c.Digest, "sha256:") {
-					t.Errorf("%s has the digest %q", c.Repository, c.Digest)
+					t.Errorf("%s has the digest %q", c.URL, c.Digest)
 				}
 			}
 			if want := []string{

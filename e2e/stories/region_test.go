@@ -90,7 +90,7 @@ func TestKeptDrill(t *testing.T) {
 	patchPlan(t, name, fmt.Sprintf(`{"spec": {"verify": {"checks": [
 		{"name": "front", "url": "%[1]s/up/${CLUSTER_NAME}"},
 		{"name": "orders", "url": "%[1]s/down/${CLUSTER_NAME}", "timeout": "1s"},
-		{"name": "inside", "service": {"namespace": "a", "name": "web", "port": 80}}]}}}`, shop.URL))
+		{"name": "inside", "namespace": "a", "service": {"name": "web", "port": 80}}]}}}`, shop.URL))
 	kept := box.run(t, "drill", name, "--keep", "2h")
 	kept.says(t, 1, "check orders failed: no request succeeded within 1s; the last one: 503", "stays until", "refloat kubeconfig lingering-drill-")
 	first := runNamed(t, kept.stderr)
