@@ -88,11 +88,14 @@ func recordIsLawful(h *history) []string {
 	for _, r := range h.records() {
 		out.add(r.holder == t.FromPlan || r.holder == t.ToPlan, "%s: plan %q is active", r.Event, r.holder)
 		out.add(r.epoch == t.FoundEpoch+1, "%s: epoch %d, it was %d before the run", r.Event, r.epoch, t.FoundEpoch)
+		open := r.holder == t.FromPlan && r.pending == t.ToPlan && r.pendingRun == h.RunUID
+		run := h.statusAt(r.Received.Time)
+		failed := run != nil && run.Status.Failure != nil
 		switch {
 		case !began:
-			out.add(r.holder == t.FromPlan && r.pending == t.ToPlan && r.pendingRun == h.RunUID,
-				"%s: it begins with plan %q serving and %q pending for run %q", r.Event, r.holder, r.pending, r.pendingRun)
+			out.add(open, "%s: it begins with plan %q serving and %q pending for run %q", r.Event, r.holder, r.pending, r.pendingRun)
 			began = true
+		case !ended && open && failed: // it records how far it got, for the run that completes or undoes it
 		case !ended:
 			out.add(r.holder == t.ToPlan && r.pending == "" && r.done == h.Run,
 				"%s: then plan %q is active, %q pending, ended by run %q", r.Event, r.holder, r.pending, r.done)
