@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -63,10 +64,13 @@ func (s pointStore) load(ctx context.Context, plan types.NamespacedName) (points
 func (s pointStore) asOf(at time.Time) (pointStore, error) {
 	then := pointStore{Dir: s.Dir + "-then", Key: s.Key}
 	err := os.Mkdir(then.Dir, 0o700)
-	files, _ := os.ReadDir(s.Dir) // a store that is gone has none
-	for _, file := range files {
-		if info, gone := file.Info(); gone == nil && info.ModTime().Before(at) {
-			err = errors.Join(err, os.Link(filepath.Join(s.Dir, file.Name()), filepath.Join(then.Dir, file.Name())))
+	for _, pattern := range []string{"*", "*/*"} {
+		names, _ := fs.Glob(os.DirFS(s.Dir), pattern) // a store that is gone has none
+		for _, name := range names {
+			from, to := filepath.Join(s.Dir, name), filepath.Join(then.Dir, name)
+			if info, gone := os.Stat(from); gone == nil && !info.IsDir() && info.ModTime().Before(at) {
+				err = errors.Join(err, os.MkdirAll(filepath.Dir(to), 0o700), os.Link(from, to))
+			}
 		}
 	}
 	return then, err

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"syscall"
 	"time"
 )
@@ -82,27 +83,52 @@ func (d directory) write(name string, file []byte) error {
 	if err = cmp.Or(err, next.Sync(), next.Close()); err != nil {
 		return err
 	}
+	folder := filepath.Dir(d.address(name))
+	if err := os.Mkdir(folder, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
+		return err
+	}
 	if err := os.Rename(next.Name(), d.address(name)); err != nil {
 		return err
 	}
-	// The new name has to survive a power failure, too. Not all systems can sync a directory.
-	if dir, err := os.Open(string(d)); err == nil {
-		_, _ = dir.Sync(), dir.Close()
+	// The new names have to survive a power failure, too. Not all systems can sync a directory.
+	for _, changed := range []string{folder, string(d)} {
+		if dir, err := os.Open(changed); err == nil {
+			_, _ = dir.Sync(), dir.Close()
+		}
 	}
 	return nil
 }
 
-func (d directory) list(ctx context.Context, _ string) ([]string, error) {
+// list reads only the folder that the prefix names, so that its cost does not grow with the other files.
+func (d directory) list(ctx context.Context, prefix string) ([]string, error) {
 	return abandonable(ctx, d, func() ([]string, error) {
-		dir, err := os.OpenFile(string(d), os.O_RDONLY|syscall.O_NONBLOCK, 0) // a pipe in its place must not block
+		folder, _ := filepath.Split(prefix)
+		return d.filesIn(folder, prefix)
+	})
+}
+
+// filesIn returns the names in a folder, which ends with a slash. Without a folder, it returns those at the top and in all
+// folders with the prefix.
+func (d directory) filesIn(folder, prefix string) (names []string, err error) {
+	entries, err := os.ReadDir(d.address(folder))
+	if errors.Is(err, fs.ErrNotExist) && !d.gone() {
+		return nil, nil
+	}
+	for _, entry := range entries {
+		name := folder + entry.Name()
+		d.removeIfAbandoned(name)
+		selected := prefix != "" && strings.HasPrefix(name, prefix)
+		if !selected || !entry.IsDir() || folder != "" {
+			names = append(names, name)
+			continue
+		}
+		inFolder, err := d.filesIn(name+"/", prefix)
 		if err != nil {
 			return nil, err
 		}
-		defer dir.Close()
-		names, err := dir.Readdirnames(0) // os.ReadDir would sort the files of all plans
-		d.removeAbandoned(names)
-		return names, err
-	})
+		names = append(names, inFolder...)
+	}
+	return names, err
 }
 
 // temporaryName matches the files that write renames, and abandonedAfter is much longer than that takes.
@@ -110,15 +136,13 @@ var temporaryName = regexp.MustCompile(`^\.next-\d+$`)
 
 const abandonedAfter = time.Hour
 
-// removeAbandoned removes the temporary files of processes that were killed, if this one may.
-func (d directory) removeAbandoned(names []string) {
-	for _, name := range names {
-		if name[0] != '.' || !temporaryName.MatchString(name) { // the expression is slow for thousands of files
-			continue
-		}
-		if info, err := os.Lstat(d.address(name)); err == nil && time.Since(info.ModTime()) > abandonedAfter {
-			_ = os.Remove(d.address(name))
-		}
+// removeIfAbandoned removes the temporary file of a process that was killed, if this one may.
+func (d directory) removeIfAbandoned(name string) {
+	if !temporaryName.MatchString(name) {
+		return
+	}
+	if info, err := os.Lstat(d.address(name)); err == nil && time.Since(info.ModTime()) > abandonedAfter {
+		_ = os.Remove(d.address(name))
 	}
 }
 

@@ -95,7 +95,8 @@ func refused(err error) bool { return refuses(minio.ToErrorResponse(err).StatusC
 
 // versions returns the versions and delete markers with a prefix, the newest of each name first.
 func (b *lockable) versions(ctx context.Context, c minio.Core, prefix string) (all []minio.ObjectInfo, err error) {
-	for o := range c.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix + prefix, WithVersions: true}) {
+	options := minio.ListObjectsOptions{Prefix: b.prefix + prefix, Recursive: prefix != "", WithVersions: true}
+	for o := range c.ListObjectsIter(ctx, b.name, options) {
 		if o.Err != nil {
 			return nil, o.Err
 		}

@@ -91,7 +91,7 @@ func (b bucket) put(ctx context.Context, name string, file []byte) error {
 
 func (b bucket) list(ctx context.Context, prefix string) (names []string, err error) {
 	err = b.with(ctx, "", func(c minio.Core) error {
-		for o := range c.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix + prefix}) {
+		for o := range c.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix + prefix, Recursive: prefix != ""}) {
 			if o.Err != nil {
 				return o.Err
 			}

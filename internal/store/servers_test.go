@@ -75,7 +75,8 @@ func (f *fakeS3) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		keys, last := page(slices.Sorted(maps.Keys(f.objects)), r.URL.Query().Get("continuation-token"))
 		fmt.Fprintf(w, "<ListBucketResult><IsTruncated>%t</IsTruncated><NextContinuationToken>%s</NextContinuationToken>", last != "", last)
 		for _, key := range keys {
-			if strings.HasPrefix(key, r.URL.Query().Get("prefix")) {
+			rest, matches := strings.CutPrefix(key, r.URL.Query().Get("prefix"))
+			if matches && !strings.ContainsAny(rest, r.URL.Query().Get("delimiter")) {
 				fmt.Fprintf(w, "<Contents><Key>%s</Key></Contents>", key)
 			}
 		}

@@ -35,7 +35,7 @@ type target interface {
 }
 
 // Store holds files. A name must be valid as a file name and an S3 key: at most 128 letters,
-// digits, dots and hyphens. It is safe for concurrent use.
+// digits, dots and hyphens. One slash puts it into a folder. It is safe for concurrent use.
 type Store struct{ target target }
 
 var (
@@ -134,7 +134,8 @@ func (s *Store) read(ctx context.Context, name string, do func() error) error {
 	return err
 }
 
-// List returns the names with a prefix, sorted.
+// List returns the names with a prefix, sorted. Without a prefix it enters no folder, because some belong to others, as
+// lost+found does.
 func (s *Store) List(ctx context.Context, prefix string) ([]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

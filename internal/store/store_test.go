@@ -47,7 +47,7 @@ func contract(t *testing.T, s *Store) {
 		t.Fatalf("a new store has %v: %v", got, err)
 	}
 	must(t, s.Put(ctx, "other", []byte("first")))
-	all := []string{"a-0", "a-1", "a-2", "a-3", "a-4"}
+	all := []string{"a-0/x", "a-1", "a-2/x", "a-2/y", "a-4/x"}
 	var writers errgroup.Group
 	writers.SetLimit(2)
 	for _, name := range all {
@@ -60,6 +60,14 @@ func contract(t *testing.T, s *Store) {
 	must(t, s.Delete(ctx, all[0]))
 	if got, err := s.List(ctx, "a-"); err != nil || !slices.Equal(got, all[1:]) {
 		t.Fatalf("the files are %v, want %v: %v", got, all[1:], err)
+	}
+	for prefix, want := range map[string][]string{"a-2/": all[2:4], "a-2/y": all[3:4], "a-0/": nil, "none/": nil} {
+		if got, err := s.List(ctx, prefix); err != nil || !slices.Equal(got, want) {
+			t.Errorf("the files with the prefix %s are %v, want %v: %v", prefix, got, want, err)
+		}
+	}
+	if got, err := s.List(ctx, ""); err != nil || !slices.Contains(got, "other") || slices.Contains(got, all[2]) {
+		t.Errorf("without a prefix, the files are %v: %v", got, err)
 	}
 	for _, name := range []string{all[1], all[4], "other"} {
 		if file, err := s.Get(ctx, name, MaxBytes); err != nil || !bytes.Equal(file, fileOf(name)) {

@@ -20,7 +20,7 @@ func (w *storing) stored(pattern string) []string {
 
 func (w *storing) lose(pattern string) {
 	for _, file := range w.stored(pattern) {
-		w.must(os.Remove(file))
+		w.must(os.RemoveAll(file))
 	}
 }
 
@@ -55,7 +55,7 @@ func TestFailedMorningSaysWhyItDidNotFallBack(t *testing.T) {
 func TestForgedFilesPushNoPointOutOfTheList(t *testing.T) {
 	w := newStoring(t, nil)
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
-	plan := strings.Split(filepath.Base(w.stored("point-*")[0]), "-")[1]
+	plan := strings.Split(strings.TrimPrefix(w.stored("point-*/*")[0], w.dir), "-")[1]
 	for i := range 40 {
 		w.must(os.WriteFile(filepath.Join(w.dir, fmt.Sprintf("point-%s-29990101T0000%02d.000Z-%032d", plan, i, 0)), nil, 0o600))
 	}

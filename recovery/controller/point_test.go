@@ -234,7 +234,7 @@ func TestOnlyTheDrillOfAStoredPlanLeavesAPoint(t *testing.T) {
 	for temporary, want := range map[string]bool{"false": true, "true": false} {
 		w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Labels = map[string]string{keys.LabelTemporary: temporary} })
 		w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
-		if points, _ := filepath.Glob(filepath.Join(w.dir, "point-*")); len(points) > 0 != want {
+		if points, _ := filepath.Glob(filepath.Join(w.dir, "point-*/*")); len(points) > 0 != want {
 			t.Errorf("with temporary=%s, the points are %v", temporary, points)
 		}
 	}

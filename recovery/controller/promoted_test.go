@@ -94,7 +94,7 @@ func TestCommitSetByHand(t *testing.T) {
 	name, err := w.r.History.Points.Add(t.Context(), qa)
 	w.must(err)
 	rebuild("promoted", name, false)
-	files, err := filepath.Glob(filepath.Join(w.dir, "point-*"+name[len(name)-8:]+"*"))
+	files, err := filepath.Glob(filepath.Join(w.dir, "point-*/*"+name[len(name)-8:]+"*"))
 	w.must(err)
 	w.must(os.Remove(files[0]))
 	rebuild("after-retention", name, false)

@@ -28,8 +28,11 @@ func NewID(namespace, cluster string, recordUID types.UID) ID {
 // gives an error instead of an empty list.
 func (id ID) inNames() string { return id.namesakes() + digest(string(id))[:16] }
 
-// namesakes returns the start of inNames, which all clusters with the same namespace and name share.
-func (id ID) namesakes() string { return digest(path.Dir(string(id)))[:16] }
+// namesakes returns the start of inNames. It is a folder, which all clusters with the same namespace and name share.
+func (id ID) namesakes() string { return folderOf(path.Dir(string(id))) }
+
+// folderOf returns the folder for the files of a cluster or a plan, so that a run does not list those of all others.
+func folderOf(owner string) string { return digest(owner)[:16] + "/" }
 
 func digest(s string) string {
 	return text.Digest(s)[:32]

@@ -95,7 +95,7 @@ const (
 	shortSignature = 8
 )
 
-var filePattern = regexp.MustCompile(`^([a-z]+-)([0-9a-f]{32})-(\d{8}T\d{6}\.\d{3}Z)-([0-9a-f]{32})$`)
+var filePattern = regexp.MustCompile(`^([a-z]+-)([0-9a-f]{16}/[0-9a-f]{16})-(\d{8}T\d{6}\.\d{3}Z)-([0-9a-f]{32})$`)
 
 func parseFileName(prefix, s string) (fileName, bool) {
 	match := filePattern.FindStringSubmatch(s)

@@ -35,7 +35,7 @@ type reportFile struct {
 }
 
 func (f *reportFile) name(signature string) fileName {
-	return fileName{prefix: reportPrefix, owner: digest(f.Plan.String()), time: stamp(f.Time), signature: signature}
+	return fileName{prefix: reportPrefix, owner: reportOwner(f.Plan), time: stamp(f.Time), signature: signature}
 }
 
 // AddReport stores a report and reads it back, unless the store has it. So a process can repeat the call
@@ -44,7 +44,7 @@ func (l *Library) AddReport(ctx context.Context, r Report) error {
 	turn, _ := l.reporting.LoadOrStore(r.Plan, &sync.Mutex{})
 	turn.(*sync.Mutex).Lock()
 	defer turn.(*sync.Mutex).Unlock()
-	files, err := l.filesOf(ctx, reportPrefix, digest(r.Plan.String()))
+	files, err := l.filesOf(ctx, reportPrefix, reportOwner(r.Plan))
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ type ReportQuery struct {
 func (l *Library) Reports(ctx context.Context, q ReportQuery, visit func(Report) error) (problems []error, err error) {
 	var only string
 	if q.Plan.Name != "" {
-		only = digest(q.Plan.String())
+		only = reportOwner(q.Plan)
 	}
 	files, err := l.filesOf(ctx, reportPrefix, only)
 	if err != nil {
@@ -144,6 +144,11 @@ func (l *Library) reportsOfPlan(ctx context.Context, files []fileName, q ReportQ
 		}
 	}
 	return reports, problems, nil
+}
+
+// reportOwner returns the part of a file name that stands for a plan.
+func reportOwner(plan types.NamespacedName) string {
+	return folderOf(plan.String()) + digest(plan.String())[16:]
 }
 
 // filesOf lists the files of one kind, of the plan with an ID or of all plans. Those of a plan are in order, the
