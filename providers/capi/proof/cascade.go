@@ -35,7 +35,7 @@ var descendantKinds = []string{"MachineDeployment", "MachineSet", "MachinePool",
 func CascadeOf(name string, m *template.Manifests, kinds []schema.GroupVersionKind, objects []*Object) *Cascade {
 	s := newSnapshot(kinds, objects)
 	c := &Cascade{snapshot: s, name: name, manifests: m, deleted: map[types.UID]*Object{}, referrers: map[types.UID]*Object{}}
-	if c.cluster = s.byName[template.NameOf(template.ClusterKind.Kind, name)]; c.cluster != nil {
+	if c.cluster = s.named(template.ClusterKind.Kind, name); c.cluster != nil {
 		c.created = createdWith(c.cluster)
 		c.delete(c.cluster)
 	}
@@ -64,7 +64,7 @@ func (c *Cascade) delete(o *Object) {
 	c.deleted[o.UID] = o
 	if o.Kind.Group == template.ClusterKind.Group {
 		for _, ref := range template.PartsIn(o.Spec) {
-			if part := c.byName[template.NameOf(ref.Kind, ref.Name)]; part != nil {
+			if part := c.named(ref.Kind, ref.Name); part != nil {
 				c.referrers[part.UID] = o
 				c.delete(part)
 			}
@@ -80,18 +80,33 @@ func (c *Cascade) delete(o *Object) {
 // orphaned reports whether the garbage collector deletes an object, because none of its owners stays.
 func (c *Cascade) orphaned(o *Object) bool {
 	stays := func(ref metav1.OwnerReference) bool {
-		if owner := c.byUID[ref.UID]; owner != nil {
+		if owner := c.owner(ref); owner != nil {
 			return c.deleted[owner.UID] == nil && owner.DeletionTimestamp == nil
 		}
 		return !c.kinds[schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind()] // otherwise, it is gone
 	}
 	releases := func(ref metav1.OwnerReference) bool {
-		owner := c.byUID[ref.UID]
-		return Borrows(ref, o.Kind.Kind) && owner != nil &&
-			slices.ContainsFunc(owner.references, func(r template.Reference) bool { return r.ObjectName == o.name() })
+		if !Borrows(ref, o.Kind.Kind) {
+			return false
+		}
+		owner := c.owner(ref)
+		return owner != nil && owner.RefersTo(o.Kind.Kind, o.Name)
 	}
 	owners := slices.DeleteFunc(slices.Clone(o.OwnerReferences), releases)
 	return len(owners) > 0 && !slices.ContainsFunc(owners, stays)
+}
+
+// owner returns the object that a reference names; nil if the snapshot does not have it.
+func (c *Cascade) owner(ref metav1.OwnerReference) *Object {
+	if o := c.deleted[ref.UID]; o != nil {
+		return o
+	}
+	for _, o := range c.objects {
+		if o.UID == ref.UID {
+			return o
+		}
+	}
+	return nil
 }
 
 // Borrows reports whether an owner releases the objects of a kind that its spec names, before it is gone.
@@ -102,8 +117,7 @@ func Borrows(owner metav1.OwnerReference, kind string) bool {
 // classInUse reports whether o is the ClusterClass of another Cluster. Cluster API refuses to delete it.
 func (c *Cascade) classInUse(o *Object) bool {
 	return o.Kind == template.ClassKind.GroupKind() && slices.ContainsFunc(c.objects, func(other *Object) bool {
-		return other.Kind == template.ClusterKind && other.Name != c.name &&
-			slices.ContainsFunc(other.references, func(ref template.Reference) bool { return ref.ObjectName == o.name() })
+		return other.Kind == template.ClusterKind && other.Name != c.name && other.RefersTo(o.Kind.Kind, o.Name)
 	})
 }
 

@@ -126,7 +126,7 @@ func (c *Cascade) LostSecrets(deletion Deletion) (names []string) {
 
 // UsedByPlan returns the Refusal for one of these Secrets that a plan names.
 func (c *Cascade) UsedByPlan(secret, plan string) *Refusal {
-	o := c.byName[template.NameOf("Secret", secret)]
+	o := c.named("Secret", secret)
 	return c.refusal(o, v1beta1.ReasonObjectInUse, "plan "+plan+" uses it", c.share(o))
 }
 
@@ -150,7 +150,7 @@ func (c *Cascade) otherOwner(o *Object) *Object {
 		return nil // the garbage collector deletes it only with its last owner
 	}
 	for _, ref := range o.OwnerReferences {
-		if owner := c.byUID[ref.UID]; owner != nil && owner.Kind == template.ClusterKind && owner != c.cluster {
+		if owner := c.owner(ref); owner != nil && owner.Kind == template.ClusterKind && owner != c.cluster {
 			return owner
 		}
 	}

@@ -72,31 +72,31 @@ type snapshot struct {
 	objects []*Object
 	// kinds are those of which it has all objects.
 	kinds      map[schema.GroupKind]bool
-	byUID      map[types.UID]*Object
-	byName     map[template.ObjectName]*Object
 	dependents map[types.UID][]*Object
 }
 
 func newSnapshot(kinds []schema.GroupVersionKind, objects []*Object) *snapshot {
-	s := &snapshot{
-		objects: objects, kinds: map[schema.GroupKind]bool{},
-		byUID:      make(map[types.UID]*Object, len(objects)),
-		byName:     make(map[template.ObjectName]*Object, len(objects)),
-		dependents: make(map[types.UID][]*Object, len(objects)),
-	}
+	s := &snapshot{objects: objects, kinds: map[schema.GroupKind]bool{}, dependents: map[types.UID][]*Object{}}
 	for _, kind := range kinds {
 		s.kinds[kind.GroupKind()] = true
 	}
 	for _, o := range objects {
-		s.byUID[o.UID] = o
-		if !o.external() {
-			s.byName[o.name()] = o
-		}
 		for _, ref := range o.OwnerReferences {
 			s.dependents[ref.UID] = append(s.dependents[ref.UID], o)
 		}
 	}
 	return s
+}
+
+// named returns an object that is not external; nil if there is none. A proof asks for a few among the objects of
+// all clusters, so a search is cheaper than an index.
+func (s *snapshot) named(kind, name string) *Object {
+	for _, o := range slices.Backward(s.objects) {
+		if o.Name == name && strings.EqualFold(o.Kind.Kind, kind) && !o.external() {
+			return o
+		}
+	}
+	return nil
 }
 
 // ObjectOf returns an object with its spec.
