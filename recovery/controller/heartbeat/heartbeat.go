@@ -113,6 +113,8 @@ func (r *Renewer) connect(ctx context.Context, cluster *metav1.PartialObjectMeta
 		return nil, err
 	}
 	config.Timeout = requestTimeout
+	// This connection stays open. With HTTP/2, it would be the one of runs and checks, and keep their large buffers.
+	config.NextProtos = []string{"http/1.1"}
 	api, err := coordinationclient.NewForConfig(config)
 	if err != nil {
 		return nil, err
