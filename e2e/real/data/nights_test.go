@@ -54,6 +54,9 @@ func (b *bed) assertData(want string) *data.Record {
 	if record == nil || !strings.Contains(record.Summary, want) {
 		b.t.Fatalf("the run has the data %+v; want %q", record, want)
 	}
+	if record.Restored && len(record.Backups) == 0 {
+		b.t.Errorf("the report of run %s has only the summary of its data, and no backups", run.Name)
+	}
 	b.t.Log(record.Summary)
 	return record
 }

@@ -6,7 +6,7 @@ export CGO_ENABLED=1
 # shellcheck disable=SC2046 # one argument for each package
 sh hack/test.sh -race -tags e2e -timeout 30m -run "$RUN" -p $(($(nproc) + 2)) \
 	./manifests/apply ./recovery/detect/... ./schedules/controller ./recovery/teardown/drain ./recovery/queue ./recovery/engine \
-	./providers/capi/... $("$GO" list ./recovery/controller/... | tail -n +2)
+	./recovery/check/... ./providers/capi/... $("$GO" list ./recovery/controller/... | tail -n +2)
 [ -z "$RUN" ] || exit 0
 # In the tests of recovery/controller only reads are concurrent, so a few runs of each operation suffice.
 sh hack/test.sh -race -timeout 30m -run '^Test(KillAtEveryWrite|ErrorAtEveryWrite|FailoverElsewhere)$' ./recovery/controller
