@@ -133,5 +133,8 @@ func Failedf(o Observation, reason, format string, args ...any) Decision {
 	return Failed(o, Faultf(reason, format, args...))
 }
 
+// AwaitedFor limits how long a broken schedule or policy keeps a finished run from being deleted.
+const AwaitedFor = time.Hour
+
 // LookInQueue is how often a run that has not started checks what no watch reports.
 const LookInQueue = time.Minute

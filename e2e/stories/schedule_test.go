@@ -84,6 +84,7 @@ func TestScheduleThroughDST(t *testing.T) {
 		if run.Spec.Operation != want || !succeeded(run) || !run.Spec.Schedule.Due.Time.Equal(forward) {
 			t.Fatalf("the run is %+v, with the failure %+v; want a %s that is due at %s", run.Spec, run.Status.Failure, want, forward)
 		}
+		await(t, run.Name, "the schedule to record its result", func(r *v1beta1.RecoveryRun) bool { return len(r.Finalizers) == 0 })
 		noMore(t, c, schedule, back.Add(10*time.Second), 1)
 		return schedule, run
 	}

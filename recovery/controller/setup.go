@@ -104,6 +104,7 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported source.Source) 
 		return ctrlopts.Normal
 	})
 	concerned := predicate.Or[client.Object](predicate.NewPredicateFuncs(r.concerns), predicate.LabelChangedPredicate{})
+	awaited := handler.EnqueueRequestsFromMapFunc(awaitedBy(cached))
 	b := ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryrun").
 		For(&v1beta1.RecoveryRun{}, builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork), concerned)).
@@ -113,6 +114,10 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported source.Source) 
 		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(stoppedBy(cached)),
 			builder.WithPredicates(predicate.Or[client.Object](editedOrGone, newlyMarked))).
 		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(workingOn(cached, o.Role))).
+		Watches(&v1beta1.ClusterRecord{}, awaited).
+		Watches(&v1beta1.FailoverPolicy{}, awaited).
+		Watches(&v1beta1.RecoverySchedule{}, awaited).
+		Watches(&v1beta1.RecoveryPlan{}, awaited, builder.WithPredicates(editedOrGone)).
 		WatchesRawSource(reported).
 		WithOptions(options)
 	if o.Role.IsShard() { // the rest is for runs that have not started

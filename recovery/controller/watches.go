@@ -113,6 +113,16 @@ func workingOn(cached client.Reader, role shard.Role) handler.MapFunc {
 	}
 }
 
+// awaitedBy maps an object to the finished runs whose result it may have recorded, or no longer needs.
+func awaitedBy(cached client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		_, isRecord := o.(*v1beta1.ClusterRecord)
+		return runsAmong(ctx, cached, o.GetNamespace(), queue.Finalizing(), func(run *v1beta1.RecoveryRun) bool {
+			return !isRecord || o.GetName() == access.ClusterOf(ctx, cached, run.Namespace)(run.Spec.PlanRef.Name)
+		})
+	}
+}
+
 func runsWhere(ctx context.Context, cached client.Reader, namespace string, matches func(*v1beta1.RecoveryRun) bool) []reconcile.Request {
 	return runsAmong(ctx, cached, namespace, queue.Unfinished(), matches)
 }

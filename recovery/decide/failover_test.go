@@ -379,11 +379,11 @@ func role(active, pending string) *v1beta1.ActiveRole {
 	}
 }
 
-func TestAwaitedRunLooksAgainSoon(t *testing.T) {
+func TestAwaitedRunSleepsUntilItsLimit(t *testing.T) {
 	o := takingOver(v1beta1.PhaseFence)
 	o.Run.Status.FinishedAt = recovery.Micro(o.Now.Add(-50 * time.Minute))
 	o.PlanInformed, o.ResultAwaited, o.Lock = true, true, recovery.Lock{}
-	if d := whenFinished(o); d.Again != time.Minute {
+	if d := whenFinished(o); d.Again != 10*time.Minute {
 		t.Errorf("the decision is %+v", d)
 	}
 }

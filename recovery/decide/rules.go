@@ -27,9 +27,8 @@ func whenFinished(o recovery.Observation) *recovery.Decision {
 		return &recovery.Decision{Action: recovery.InformPlan}
 	case o.Lock.State == recovery.LockMine || o.Lock.Held:
 		return &recovery.Decision{Action: recovery.ReleaseLock}
-	case o.ResultAwaited: // no event ends this wait, and the deletion of a namespace may depend on it
-		pause := min(o.Now.Sub(o.Run.Status.FinishedAt.Time).Abs(), time.Minute)
-		return &recovery.Decision{Action: recovery.Rest, Again: max(pause, recovery.LookAgain)}
+	case o.ResultAwaited: // a watch reports that it is recorded, or no longer needed
+		return &recovery.Decision{Action: recovery.Rest, Again: o.Run.Status.FinishedAt.Add(recovery.AwaitedFor).Sub(o.Now)}
 	case hasFinalizer(o.Run):
 		return &recovery.Decision{Action: recovery.RemoveFinalizer}
 	}

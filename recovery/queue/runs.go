@@ -71,7 +71,7 @@ func Fields() map[string]client.IndexerFunc {
 		fieldPlan:      of(func(run *v1beta1.RecoveryRun) string { return run.Spec.PlanRef.Name }),
 		fieldOperation: of(func(run *v1beta1.RecoveryRun) string { return string(run.Spec.Operation) }),
 		fieldSystem:    of(func(run *v1beta1.RecoveryRun) string { return string(target(run).KubeSystemUID) }),
-		fieldUnderWay:  underWay,
+		fieldStage:     of(stage),
 	}
 }
 
@@ -91,17 +91,23 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 	return nil
 }
 
-// fieldUnderWay is only in caches.
-const fieldUnderWay = "underWay"
+// fieldStage is only in caches.
+const fieldStage = "stage"
 
 // UnderWay selects the runs of a cache that are in a phase. They are few, however long the queue is.
-func UnderWay() client.ListOption { return client.MatchingFields{fieldUnderWay: "true"} }
+func UnderWay() client.ListOption { return client.MatchingFields{fieldStage: "underWay"} }
 
-func underWay(o client.Object) []string {
-	if run, ok := o.(*v1beta1.RecoveryRun); ok && run.Status.FinishedAt == nil && recovery.Current(run) != nil {
-		return []string{"true"}
+// Finalizing selects the runs of a cache that are finished and still have a finalizer.
+func Finalizing() client.ListOption { return client.MatchingFields{fieldStage: "finalizing"} }
+
+func stage(run *v1beta1.RecoveryRun) string {
+	switch finished := run.Status.FinishedAt != nil; {
+	case !finished && recovery.Current(run) != nil:
+		return "underWay"
+	case finished && HasWork(run):
+		return "finalizing"
 	}
-	return nil
+	return ""
 }
 
 // HasWork selects runs that still have something to do.

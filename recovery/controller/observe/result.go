@@ -3,7 +3,6 @@ package observe
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -16,14 +15,11 @@ import (
 	"github.com/refloat-dev/refloat/schedules"
 )
 
-// awaitedFor limits how long a broken schedule or policy keeps a finished run from being deleted.
-const awaitedFor = time.Hour
-
 // resultAwaited reports whether a schedule or a policy has yet to record the result of a finished run.
 func (r *Observer) resultAwaited(ctx context.Context, o recovery.Observation) (bool, error) {
 	run, plan := o.Run, o.Plan
 	onlyFinalizerLeft := o.PlanInformed && o.Lock.State != recovery.LockMine && queue.HasWork(run)
-	if !onlyFinalizerLeft || plan == nil || o.Now.Sub(run.Status.FinishedAt.Time).Abs() >= awaitedFor {
+	if !onlyFinalizerLeft || plan == nil || o.Now.Sub(run.Status.FinishedAt.Time).Abs() >= recovery.AwaitedFor {
 		return false, nil
 	}
 	policies := &v1beta1.FailoverPolicyList{}
