@@ -117,8 +117,8 @@ func (d directory) filesIn(folder, prefix string) (names []string, err error) {
 	for _, entry := range entries {
 		name := folder + entry.Name()
 		d.removeIfAbandoned(name)
-		selected := prefix != "" && strings.HasPrefix(name, prefix)
-		if !selected || !entry.IsDir() || folder != "" {
+		selected := folder == "" && prefix != "" && strings.HasPrefix(name, prefix)
+		if !selected || !d.isFolder(entry) {
 			names = append(names, name)
 			continue
 		}
@@ -129,6 +129,15 @@ func (d directory) filesIn(folder, prefix string) (names []string, err error) {
 		names = append(names, inFolder...)
 	}
 	return names, err
+}
+
+// isFolder follows links, as reading a file in the folder does.
+func (d directory) isFolder(entry fs.DirEntry) bool {
+	if entry.Type() != fs.ModeSymlink {
+		return entry.IsDir()
+	}
+	info, err := os.Stat(d.address(entry.Name()))
+	return err == nil && info.IsDir()
 }
 
 // temporaryName matches the files that write renames, and abandonedAfter is much longer than that takes.

@@ -98,3 +98,14 @@ func TestOldTemporaryFilesAreRemoved(t *testing.T) {
 		t.Errorf("%v are left: %v", left, err)
 	}
 }
+
+// TestLinkedFolderIsListed matters because the blobs of points that no listing has are deleted.
+func TestLinkedFolderIsListed(t *testing.T) {
+	dir := t.TempDir()
+	must(t, os.Symlink(directoryWith(t, map[string]string{"file": ""}), dir+"/a-1"))
+	s, err := Open(dir)
+	must(t, err)
+	if got, err := s.List(t.Context(), "a-"); err != nil || !slices.Equal(got, []string{"a-1/file"}) {
+		t.Errorf("the files are %v: %v", got, err)
+	}
+}
