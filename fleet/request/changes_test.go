@@ -33,6 +33,7 @@ func TestChanges(t *testing.T) {
 		{"after: [{name: a}]", "after: [{name: a}, {name: b}]", `[spec.after[1]: not set -> {"name":"b"}]`, false},
 		{"after: [{name: a}]", "after: [{name: b}]", `[spec.after[0]: {"name":"a"} -> not set spec.after[0]: not set -> {"name":"b"}]`, true},
 		{"keptSecrets: [{namespace: a, name: b}]", "{}", `[spec.keptSecrets[0]: {"name":"b","namespace":"a"} -> not set]`, true},
+		{"access: [{clusterRole: view}]", "access: [{clusterRole: admin}]", `[spec.access[0].clusterRole: "view" -> "admin"]`, true},
 		{"state: [{path: a}]", "state: [{path: b}]", `[spec.state[0].path: "a" -> "b"]`, false},
 		{"hubs: [{name: a, timeout: 1s}]", "hubs: [{name: a, timeout: 2s}]", `[spec.hubs[0].timeout: "1s" -> "2s"]`, false},
 		{"hubs: [{name: a}]", "hubs: [{name: a, announce: true}]", `[spec.hubs[0].announce: not set -> true]`, true},

@@ -23,6 +23,7 @@ var weakens = map[string]func(Change) bool{
 	"spec.source.verify":                      always,
 	"spec.teardown":                           always,
 
+	"spec.access":               drops,
 	"spec.after":                drops,
 	"spec.drill":                drops,
 	"spec.hubs":                 drops,
@@ -36,7 +37,6 @@ var weakens = map[string]func(Change) bool{
 	"spec.teardown.policy": lowers(v1beta1.TeardownNeedsApproval, v1beta1.TeardownForbidden),
 
 	// These describe the cluster and how to build it. The preflight checks them.
-	"spec.access":                 never,
 	"spec.argoCD":                 never,
 	"spec.bootstrapSecrets":       never,
 	"spec.cluster.path":           never,
