@@ -101,14 +101,19 @@ func TestTeardownIsNoOutage(t *testing.T) {
 
 // TestPolicyFollowsTheActiveCluster lets the standby die after a failover. Exactly one policy must report that.
 func TestPolicyFollowsTheActiveCluster(t *testing.T) {
-	for _, ownPolicy := range []bool{false, true} {
+	for _, ofStandby := range []string{"none", "suspended", "active"} {
+		ownPolicy := ofStandby == "active"
 		inMemory(t, func(t *testing.T, w *world) {
 			own := w.policy("standby", nil)
 			p := w.healthyPolicy(failOverTo("standby"))
-			reporter := own
-			if !ownPolicy {
-				reporter = p
+			reporter := p
+			switch ofStandby {
+			case "none":
 				w.must(w.c.Delete(t.Context(), own))
+			case "suspended":
+				w.edit(own, func() { own.Spec.Suspend = true })
+			default:
+				reporter = own
 			}
 			plan := &v1beta1.RecoveryPlan{ObjectMeta: w.named("prod")}
 			w.edit(plan, func() {})

@@ -132,12 +132,12 @@ func (r *Reconciler) plan(ctx context.Context, o *detect.Observation) (*v1beta1.
 			return problem(v1beta1.ReasonConflict, "FailoverPolicy %s already watches this plan; delete one of the two", other.Name)
 		}
 	}
-	// A standby with a policy of its own is left to that one.
+	// A standby with a policy of its own is left to that one, unless it is suspended.
 	standby, err := activeStandby(ctx, r.Client, plan)
 	if err != nil {
 		return nil, err
 	}
-	watches := func(p v1beta1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == standby.Name }
+	watches := func(p v1beta1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == standby.Name && !p.Spec.Suspend }
 	if standby != nil && !slices.ContainsFunc(policies.Items, watches) {
 		plan, policy.Spec = standby, detect.Following(policy.Spec, standby.Name)
 	}
