@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/schedules/cron"
@@ -115,9 +116,7 @@ func OfRun(run *v1beta1.RecoveryRun, now time.Time) []Event {
 		if recovery.AskedUnfenced(run) {
 			e.Message += " The old cluster could not be fenced and may still run."
 		} else {
-			for _, line := range run.Status.Consequences { // a long list of volumes must not push out the next line
-				e.Message += " " + text.Shorten(line, maxMessage/5)
-			}
+			e.Message += sentences(run.Status.Consequences)
 			e.Command = fmt.Sprintf("refloat run approve %s -n %s", run.Name, run.Namespace)
 		}
 		if run.Spec.Reason != "" {
@@ -134,6 +133,14 @@ func OfRun(run *v1beta1.RecoveryRun, now time.Time) []Event {
 		events = append(events, e.tidy())
 	}
 	return events
+}
+
+// sentences returns a statement of consequences for the end of a message.
+func sentences(statement []string) (all string) {
+	for _, line := range statement { // a long list of volumes must not push out the next line
+		all += " " + text.Shorten(line, maxMessage/5)
+	}
+	return all
 }
 
 // Due returns when a rebuild in progress must have its cluster ready: by the time of its schedule,
@@ -284,11 +291,13 @@ func near(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, notified stri
 		if !at.After(now) || at.Format(layout) != notified {
 			continue
 		}
+		statement := consent.OfPlans(plan, plan, v1beta1.OperationTeardown, true)
 		return one(Event{
 			ID: idOf(v1beta1.EventTeardownNear, s.UID, plan.UID, notified), Type: v1beta1.EventTeardownNear, State: Once,
 			Namespace: s.Namespace, Plan: plan.Name, Schedule: s.Name, Time: at,
-			Title:   fmt.Sprintf("The cluster of plan %s/%s will be deleted at %s", s.Namespace, plan.Name, at.Format("15:04 MST")),
-			Message: fmt.Sprintf("Schedule %s deletes it. To keep it longer, snooze the teardown.", s.Name),
+			Title: fmt.Sprintf("The cluster of plan %s/%s will be deleted at %s", s.Namespace, plan.Name, at.Format("15:04 MST")),
+			Message: fmt.Sprintf("Schedule %s deletes it. To keep it longer, snooze the teardown. Otherwise:%s",
+				s.Name, sentences(statement.Lines())),
 			Command: fmt.Sprintf("refloat schedule snooze %s -n %s --for 2h --reason WHY", plan.Name, s.Namespace),
 		})
 	}

@@ -40,7 +40,7 @@ func OfPlans(from, to *v1beta1.RecoveryPlan, operation v1beta1.Operation, gracef
 	s := Statement{
 		Cluster:    from.Spec.Cluster.Name,
 		Fate:       recovery.Deleted,
-		Proof:      to.Status.LastProof(),
+		Proof:      lastProof(to),
 		LastBackup: graceful && from.Spec.Data != nil,
 	}
 	if operation != v1beta1.OperationTeardown {
@@ -54,6 +54,19 @@ func OfPlans(from, to *v1beta1.RecoveryPlan, operation v1beta1.Operation, gracef
 		s.OldVolumes = r.Volumes
 	}
 	return s
+}
+
+// lastProof also asks the recovery points, because a plan that was renamed or restored has had no run.
+func lastProof(plan *v1beta1.RecoveryPlan) *v1beta1.LastRun {
+	if proof := plan.Status.LastProof(); proof != nil {
+		return proof
+	}
+	for _, p := range plan.Status.Points {
+		if p.Verified && p.Time != nil {
+			return &v1beta1.LastRun{Name: p.Run, FinishedAt: *p.Time}
+		}
+	}
+	return nil
 }
 
 // ForRun completes a statement with what the preflight of a run has recorded.
