@@ -161,3 +161,22 @@ func TestSlotOutlivesItsRun(t *testing.T) {
 		t.Errorf("the slot is %+v", slot)
 	}
 }
+
+func TestStatusFollowsARenamedStandby(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	w.existing(earlier)
+	w.requestRun("over", v1beta1.OperationFailover)
+	w.succeeds("over")
+	w.secondPlan("renamed", func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name = "spare" })
+	if w.evaluate(); w.planned().Status.Active.Plan != "other" {
+		t.Errorf("a second plan is active: %+v", w.planned().Status.Active)
+	}
+	old, err := w.r.PlanNamed(t.Context(), namespace, "other")
+	w.must(err)
+	w.must(w.store.Store.Delete(t.Context(), old))
+	if w.evaluate(); w.planned().Status.Active.Plan != "renamed" {
+		t.Errorf("the status has %+v", w.planned().Status.Active)
+	}
+}

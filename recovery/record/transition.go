@@ -120,10 +120,11 @@ func (r *Records) show(ctx context.Context, plan *v1beta1.RecoveryPlan, active v
 }
 
 // Inform copies the active cluster into the status of a plan that was renamed or created again after a failover.
-// Policies read it there. A second plan for the cluster may be a mistake, and gets no copy.
+// Policies read it there. It also follows the name of the standby's plan. A second plan for the cluster may be a mistake,
+// and gets no copy.
 func (r *Records) Inform(ctx context.Context, plan *v1beta1.RecoveryPlan) error {
 	if plan.Status.Active != nil {
-		return nil
+		return r.followStandby(ctx, plan)
 	}
 	role, err := r.activeFor(ctx, plan)
 	if err != nil || role == nil || role.Pending.Plan != "" {
@@ -133,4 +134,17 @@ func (r *Records) Inform(ctx context.Context, plan *v1beta1.RecoveryPlan) error 
 		return err
 	}
 	return r.show(ctx, plan, role.ActiveStatus)
+}
+
+func (r *Records) followStandby(ctx context.Context, plan *v1beta1.RecoveryPlan) error {
+	active := *plan.Status.Active
+	if active.Plan == plan.Name {
+		return nil
+	}
+	plans, err := r.SharingPlans(ctx, plan.Namespace, plan.Name, active.Cluster)
+	if err != nil || len(plans) != 1 || plans[0].Name == active.Plan {
+		return err
+	}
+	active.Plan = plans[0].Name
+	return r.show(ctx, plan, active)
 }

@@ -83,6 +83,8 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		Named("check").
 		Watches(&v1beta1.RecoveryPlan{}, r.debounced(),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
+		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(r.primariesOf),
+			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1beta1.RecoveryRun{}, r.debounced(), builder.WithPredicates(ends)).
 		WatchesRawSource(&r.news.trigger).
 		WithOptions(options).
@@ -118,6 +120,18 @@ func (r *Reconciler) debounced() handler.EventHandler {
 		r.news.changed(planOf(o), r.Clock.Now())
 		q.AddAfter(reconcile.Request{NamespacedName: planOf(o)}, debounce)
 	})
+}
+
+// primariesOf maps a plan to those for which its cluster is active. Their status has its name, which may be new.
+func (r *Reconciler) primariesOf(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+	primaries := &v1beta1.RecoveryPlanList{}
+	if standby, ok := o.(*v1beta1.RecoveryPlan); ok { // after an error, their next check finds the name
+		_ = r.Client.List(ctx, primaries, client.InNamespace(standby.Namespace), queue.PlansServedBy(standby.Spec.Cluster.Name))
+	}
+	for i := range primaries.Items {
+		requests = append(requests, reconcile.Request{NamespacedName: planOf(&primaries.Items[i])})
+	}
+	return requests
 }
 
 // planOf returns the key of a plan, or of the plan of a run.
