@@ -60,6 +60,17 @@ func (s *RecoveryPlanStatus) LastProof() *LastRun {
 	return nil
 }
 
+// AddMark copies the mark of an attack from a record, unless the status has one that distrusts more. Only a user removes
+// a mark, so a record that was deleted, edited or restored from an older backup must not.
+func (s *RecoveryPlanStatus) AddMark(mark *Compromise) {
+	if mark == nil {
+		return
+	}
+	if s.Compromise == nil || !s.Compromise.Since.Before(&mark.Since) {
+		s.Compromise = mark
+	}
+}
+
 // LastRun is a summary of a finished run of the plan.
 type LastRun struct {
 	// Name of the run.

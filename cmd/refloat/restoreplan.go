@@ -95,6 +95,7 @@ func restorePlan(ctx context.Context, t terminal, a *access, points *point.Libra
 		from = fmt.Sprintf("--before %s (after an attack, add --compromised)", choice.before)
 	}
 	say(t.Err, "make sure that the old cluster %s is gone, because a new one takes over its cloud resources. "+
+		"A point does not know of failovers, so also make sure that no standby serves in its place. "+
 		"Then: refloat rebuild %s -n %s %s", p.Spec.Cluster.Name, name, namespace, from)
 	return nil
 }

@@ -23,7 +23,7 @@ func TestWhatOutlivesACluster(t *testing.T) {
 	ca := authority(t, s.name)
 	keeps := func(t *testing.T, rebuilt result) {
 		t.Helper()
-		rebuilt.says(t, 0, "1 Secret written; no copy was saved yet of later/state")
+		rebuilt.says(t, 0, "1 Secret written; no copy was found of later/state")
 		got, err := secretsOf(workload(t, s.name)).Get(t.Context(), issued.Name, metav1.GetOptions{})
 		if err != nil || string(got.Data["key"]) != issuedValue || !maps.Equal(got.Annotations, issued.Annotations) {
 			t.Errorf("the new cluster has the Secret %v, %v", got, err)

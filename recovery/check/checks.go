@@ -85,7 +85,7 @@ func list() []line {
 		{do: findPrevious, in: replacements},
 		{name: verdict.CheckOwnership, do: previousOwned, in: forecasts, needs: management},
 		{do: stillDeletable, in: secondLook},
-		{name: checkRecoveryPoint, do: recordKnowsTheStore, in: deletions | drills | plans},
+		{name: checkRecoveryPoint, do: recordKnowsTheStore, in: deletions | drills | failovers | secondLook | plans},
 
 		{name: checkSecrets, do: credentialsExist, in: forecasts},
 		{name: "BootstrapSecrets", do: bootstrapSecretsExist, in: starts | secondLook | plans},

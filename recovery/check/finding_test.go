@@ -4,6 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
+	"reflect"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -78,6 +81,37 @@ func TestList(t *testing.T) {
 		f := l.make(t.Context(), &Subject{})[0]
 		if stops := l.in&(deletions|commits|forecasts) != 0; f.Check != l.name || (f.Severity == Blocker) != stops {
 			t.Errorf("line %d (%q): %#v", i, l.name, f)
+		}
+	}
+}
+
+// TestEveryForecastHasItsStep fails for a new check that can block in refloat check, but that no deletion makes.
+func TestEveryForecastHasItsStep(t *testing.T) {
+	nameOf := func(do Func) string { return path.Ext(runtime.FuncForPC(reflect.ValueOf(do).Pointer()).Name())[1:] }
+	// The step of a deletion that meets the same problem. It is nil if that is not in the preflight.
+	steps := map[string]Func{
+		"managementUsable": findPrevious,
+		"previousOwned":    findPrevious,
+		"credentialsExist": commitRenders,
+		"askRemotes":       commitRenders,
+		"rendersTwice":     commitRenders,
+		"remotesAnswer":    commitRenders,
+		"storeComplete":    storeHasItsFiles,
+		"pointReadable":    pointStored,
+		"attackKnown":      nil, // the run is refused before it starts: TestMarkOutlivesItsPlan
+		"hubsLetGo":        nil, // the run detaches the hubs before it deletes anything
+	}
+	for _, l := range list() {
+		if l.in&forecasts == 0 {
+			continue
+		}
+		step, known := steps[nameOf(l.do)]
+		if !known {
+			t.Errorf("%s can block, but stops no deletion: give it the occasion commits, or name its step here", nameOf(l.do))
+		}
+		isStep := func(other line) bool { return other.in&deletions != 0 && nameOf(other.do) == nameOf(step) }
+		if step != nil && !slices.ContainsFunc(list(), isStep) {
+			t.Errorf("%s predicts %s, which no deletion makes", nameOf(l.do), nameOf(step))
 		}
 	}
 }

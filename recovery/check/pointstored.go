@@ -139,10 +139,16 @@ func pointReadable(ctx context.Context, s *Subject) []Finding {
 	return blocker(message, "")
 }
 
+// asksStore reports whether there is a store, and time to ask it. Nothing may delay the failover from a dead cluster.
+func asksStore(s *Subject) bool {
+	urgent := s.scope().FailsOver() && s.scope().Intent.Dead()
+	return s.Renderer.Points != nil && !urgent
+}
+
 // storeHasItsFiles refuses a run after which the cluster would lack a kept Secret. A store that does not answer is
-// left to the steps that need it, and nothing of this delays the failover from a dead cluster.
+// left to the steps that need it.
 func storeHasItsFiles(ctx context.Context, s *Subject) []Finding {
-	if s.Renderer.Points == nil || s.scope().FailsOver() && s.scope().Intent.Dead() {
+	if !asksStore(s) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeLook)
@@ -168,20 +174,21 @@ func storeComplete(ctx context.Context, s *Subject) []Finding {
 // recordKnowsTheStore notices a new record for a name that the store knows: the old one was deleted, alone or with its
 // namespace or management cluster. No working cluster is deleted then, and only a user may start one without its state.
 func recordKnowsTheStore(ctx context.Context, s *Subject) []Finding {
-	scope := s.scope()
-	if s.Renderer.Points == nil {
+	if !asksStore(s) {
 		return nil
 	}
-	q, err := s.Renderer.Query(ctx, scope.Side)
+	scope := s.scope()
+	plan, intent := scope.Old.Spec, scope.Intent
+	q, err := s.Renderer.Query(ctx, scope.Old)
 	if err != nil {
 		return failure(err)
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeLook)
 	defer cancel()
-	if earlier, _ := s.Renderer.Points.OnlyOfNamesake(ctx, q.ID); !earlier { // other checks report a store that fails
+	// Other checks report a store that fails.
+	if earlier, _ := s.Renderer.Points.OnlyOfNamesake(ctx, q.ID, scope.Namespace, plan.Cluster.OriginalName()); !earlier {
 		return nil
 	}
-	plan, intent := scope.Spec, scope.Intent
 	message := fmt.Sprintf("ClusterRecord %s is newer than the recovery points and kept Secrets of that name, so they are not used; "+
 		"if they are yours, run refloat cluster restore %s -n %s", plan.Cluster.Name, q.Plan.Name, q.Plan.Namespace)
 	deletes := s.previousExists() && intent.Graceful()

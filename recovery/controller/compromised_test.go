@@ -442,3 +442,42 @@ func TestMarkOutlivesTheRecordOfTheReplacement(t *testing.T) {
 		t.Errorf("after the release, the compromised cluster has the mark %+v", mark)
 	}
 }
+
+func TestMarkOutlivesAllRecords(t *testing.T) {
+	edit := func(change func(*v1beta1.ClusterRecordSpec)) func(*storing) {
+		return func(w *storing) {
+			for _, cluster := range []string{"dev", "dev-2"} {
+				w.must(w.r.ChangeClusterRecord(w.t.Context(), namespace, cluster, func(record *v1beta1.ClusterRecordSpec) error {
+					change(record)
+					return nil
+				}))
+			}
+		}
+	}
+	for name, damage := range map[string]func(*storing){
+		"edited": edit(func(record *v1beta1.ClusterRecordSpec) { record.Compromise = nil }),
+		"older": edit(func(record *v1beta1.ClusterRecordSpec) {
+			record.Compromise.Since.Time = record.Compromise.Since.Add(time.Hour)
+		}),
+		"deleted": func(w *storing) {
+			w.deleteRecords()
+			w.failsWith(w.start("blind", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonPointUnusable)
+			w.must(w.restore(w.newestPoint()))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, _ := attacked(t, nil)
+			since := w.planNow().CompromisedSince()
+			w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
+			w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+			damage(w)
+			run := w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil))
+			if run.Status.Pinned.Commit != w.good || !since.Equal(w.planNow().CompromisedSince()) {
+				t.Errorf("the run used commit %s, and the mark is %+v", run.Status.Pinned.Commit, w.planNow().Status.Compromise)
+			}
+			if w.unmark(); w.planNow().Status.Compromise != nil {
+				t.Error("a user cannot remove the mark")
+			}
+		})
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -120,6 +122,69 @@ func TestDeletedRecordStopsADeletion(t *testing.T) {
 	}
 }
 
+func TestDeletedRecordStopsOtherDeletions(t *testing.T) {
+	for name, start := range map[string]func(*storing){
+		"during an approval": func(w *storing) {
+			w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Teardown.Policy = v1beta1.TeardownNeedsApproval })
+			w.requestBy("ada", "run", v1beta1.OperationTeardown)
+			w.stopIn("run", v1beta1.PhaseApproval)
+			w.clock.Step(10 * time.Minute)
+			w.approver = "grace"
+		},
+		"a graceful failover": func(w *storing) {
+			w.secondPlan("other", func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name = "spare" })
+			w.start("run", v1beta1.OperationFailover, func(s *v1beta1.RecoveryRunSpec) {
+				s.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}}
+				s.Expect.State = v1beta1.ExpectAlive
+			})
+		},
+		"a cluster with another name than in Git": func(w *storing) {
+			w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+			w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name, s.Cluster.NameInGit = "next", "dev" })
+			w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil))
+			w.start("run", v1beta1.OperationTeardown, nil)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newStoring(t, nil)
+			w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+			start(w)
+			clear(w.deletes)
+			w.deleteRecords()
+			if w.failsWith("run", v1beta1.ReasonPointUnusable, "refloat cluster restore plan"); len(w.deletes) > 0 {
+				t.Errorf("it deleted %v", w.deletes)
+			}
+		})
+	}
+}
+
+func TestRestoreAfterADrillThatStoredNothing(t *testing.T) {
+	w := keptAndDown(t)
+	w.deleteRecords()
+	w.stopIn(w.start("drill", v1beta1.OperationDrill, nil), v1beta1.PhaseProvision)
+	if err := w.restore(w.newestPoint()); !strings.Contains(fmt.Sprint(err), "run drill is working") {
+		t.Errorf("during the drill: %v", err)
+	}
+	w.revise("drill", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "a mistake"} })
+	w.failsWith("drill", v1beta1.ReasonCancelled)
+	w.must(w.restore(w.newestPoint()))
+	if w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil)); !w.gotKeptSecret() {
+		t.Errorf("the cluster got %+v", w.engine.secrets)
+	}
+}
+
+func TestRestoredPlanKnowsItsLastProof(t *testing.T) {
+	w := newStoring(t, nil)
+	want := w.succeeds(w.start("first", v1beta1.OperationRebuild, nil)).Name
+	w.loseManagement()
+	w.must(w.restore(w.newestPoint()))
+	w.clock.Step(time.Minute)
+	w.evaluate()
+	if proof := consent.OfPlans(w.planNow(), w.planNow(), v1beta1.OperationRebuild, true).Proof; proof == nil || proof.Name != want {
+		t.Errorf("the proof is %+v, want run %s", proof, want)
+	}
+}
+
 func TestClusterWithAnotherNameKeepsItsSecrets(t *testing.T) {
 	w := keptAndDown(t)
 	w.assumeRole = nil
@@ -171,6 +236,10 @@ func (w *world) restore(p *point.Point) error {
 // loseManagement deletes the plan and all records.
 func (w *world) loseManagement() {
 	w.must(w.store.Store.Delete(w.t.Context(), w.planNow()))
+	w.deleteRecords()
+}
+
+func (w *world) deleteRecords() {
 	w.must(w.store.Store.DeleteAllOf(w.t.Context(), &v1beta1.ClusterRecord{}, client.InNamespace(namespace)))
 }
 

@@ -1,6 +1,7 @@
 package point
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,6 +27,7 @@ func (k Keeper) Mark(ctx context.Context, plan *v1beta1.RecoveryPlan, since meta
 	if err != nil {
 		return err
 	}
+	old.Compromise = cmp.Or(old.Compromise, plan.Status.Compromise)
 	mark := earliest(old.Compromise, v1beta1.Compromise{Since: since, Replacement: replacement})
 	if old.Compromise == nil || mark.Since.Before(&old.Compromise.Since) {
 		if err := k.hasPointBefore(ctx, plan.Name, ID(old.StoreID), since.Time); err != nil {

@@ -78,5 +78,5 @@ func missingNote(run *v1beta1.RecoveryRun, saved []corev1.Secret) string {
 	case run.Spec.Operation == v1beta1.OperationDrill:
 		return "; a drill gets no kept Secrets"
 	}
-	return "; no copy was saved yet of " + recovery.Some(missing)
+	return "; no copy was found of " + recovery.Some(missing)
 }

@@ -38,9 +38,13 @@ func digest(s string) string {
 	return text.Digest(s)[:32]
 }
 
-// OnlyOfNamesake reports whether a cluster has no points, but another one with the same namespace and name has. It reads no file.
-func (l *Library) OnlyOfNamesake(ctx context.Context, id ID) (bool, error) {
+// OnlyOfNamesake reports whether a cluster has no points, but another one of its namespace has, with the same name or with
+// the name that the cluster has in Git. It reads no file.
+func (l *Library) OnlyOfNamesake(ctx context.Context, id ID, namespace, nameInGit string) (bool, error) {
 	names, err := l.files.List(ctx, pointPrefix+id.namesakes())
+	if err == nil && len(names) == 0 {
+		names, err = l.files.List(ctx, pointPrefix+folderOf(path.Join(namespace, nameInGit)))
+	}
 	own := slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, pointPrefix+id.inNames()) })
 	return len(names) > 0 && !own, err
 }

@@ -81,7 +81,14 @@ func (k Keeper) restoreRecord(ctx context.Context, p *Point) error {
 		if record.StoreID == restored.StoreID {
 			return nil
 		}
-		if record.StoreID != "" {
+		others, err := k.Points.List(ctx, ID(record.StoreID)) // a run that failed leaves an identity without points
+		if err != nil {
+			return err
+		}
+		if record.StoreID != "" && record.Holder != nil {
+			return fmt.Errorf("run %s is working on the cluster. Repeat the command when it has ended", record.Holder.Name)
+		}
+		if len(others) > 0 {
 			return fmt.Errorf("the cluster has other recovery points by now. To give them up, wait until it has no run, and let a "+
 				`cluster administrator run: kubectl patch clusterrecord %s -n %s --type merge -p '{"spec":{"storeID":null}}'`,
 				cluster, p.Plan.Namespace)

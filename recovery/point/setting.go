@@ -35,9 +35,6 @@ func (l *Library) Setting(ctx context.Context, e Entry) (Setting, error) {
 }
 
 func (l *Library) setting(ctx context.Context, m *manifest) (s Setting, err error) {
-	if m.SettingBlob == "" { // the first points had none
-		return s, nil
-	}
 	content, err := l.blob(ctx, m.SettingBlob)
 	if err == nil && json.Unmarshal(content, &s) != nil { // the error could quote a Secret
 		err = errDamaged

@@ -118,7 +118,7 @@ func (a *Access) save(ctx context.Context, kind string, o client.Object) (err er
 }
 
 // ReadMarks replaces status.compromise of plans in memory by what their records say, because that copy may be missing,
-// for example in a plan that was created again. It skips nil.
+// for example in a plan that was created again. If the records have lost a mark, the copy stays. It skips nil.
 func (a *Access) ReadMarks(ctx context.Context, plans ...*v1beta1.RecoveryPlan) error {
 	for _, plan := range plans {
 		if plan == nil {
@@ -128,9 +128,11 @@ func (a *Access) ReadMarks(ctx context.Context, plans ...*v1beta1.RecoveryPlan) 
 		if err != nil {
 			return err
 		}
-		if plan.Status.Compromise, err = MarkOf(ctx, a, plan.Namespace, plan.Spec.Cluster, record); err != nil {
+		mark, err := MarkOf(ctx, a, plan.Namespace, plan.Spec.Cluster, record)
+		if err != nil {
 			return err
 		}
+		plan.Status.AddMark(mark)
 	}
 	return nil
 }

@@ -32,7 +32,7 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1beta1.RecoveryPlan) {
 	var entries []point.Entry
 	record, err := point.Keeper{Access: s.Access}.RecordOf(ctx, client.ObjectKeyFromObject(plan), plan.Spec)
 	if err == nil {
-		plan.Status.Compromise = record.Compromise
+		plan.Status.AddMark(record.Compromise)
 		entries, err = s.Points.List(ctx, point.ID(record.StoreID))
 	}
 	if err != nil {

@@ -238,9 +238,11 @@ func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (e
 		if o.Record, err = r.ClusterRecord(ctx, o.Plan.Namespace, o.Plan.Spec.Cluster.Name); err != nil {
 			return err
 		}
-		if o.Plan.Status.Compromise, err = access.MarkOf(ctx, r.Access, o.Plan.Namespace, o.Plan.Spec.Cluster, o.Record); err != nil {
+		mark, err := access.MarkOf(ctx, r.Access, o.Plan.Namespace, o.Plan.Spec.Cluster, o.Record)
+		if err != nil {
 			return err
 		}
+		o.Plan.Status.AddMark(mark)
 		if err = r.Active.ObserveSides(ctx, o); err != nil {
 			return err
 		}
