@@ -133,6 +133,9 @@ func (o Object) Manager() string {
 // NeverWritten reports whether the object has the rule WriteNever.
 func (o Object) NeverWritten() bool { return o.Rules != nil && o.Rules.Write == WriteNever }
 
+// IsHook reports whether the rules of the object make it a hook.
+func (o Object) IsHook() bool { return o.Rules != nil && o.Rules.Hook != nil }
+
 // IDOf returns the ID of an object. If the object has only a generateName, the name is that
 // prefix and a star, for example "Job.batch shop/migrate-*". No real name can contain a star.
 func IDOf(u *unstructured.Unstructured) ID {

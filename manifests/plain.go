@@ -42,7 +42,7 @@ const hashLength = 8
 // applying the same rendering twice creates one object, and a resumed run finds it. Other
 // objects are returned unchanged.
 func Named(o Object) Object {
-	if o.Rules == nil || o.Rules.Hook == nil || o.GetName() != "" || o.GetGenerateName() == "" {
+	if !o.IsHook() || o.GetName() != "" || o.GetGenerateName() == "" {
 		return o
 	}
 	content, err := json.Marshal(o.Unstructured.Object)

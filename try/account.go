@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/try/entry"
@@ -165,7 +166,7 @@ func (t *Trial) warnOfIdle(idle, used map[string]bool) {
 		}
 		paths = append(paths, name)
 	}
-	paths = slices.Compact(slices.Sorted(slices.Values(paths)))
+	paths = text.Distinct(paths)
 	paths = slices.DeleteFunc(paths, func(p string) bool { return t.ignores(lint.NotDeployed, p) })
 	for _, c := range t.Clusters {
 		if len(paths) > 0 {

@@ -200,7 +200,7 @@ func (t *Trial) Config() repoconfig.Config {
 		}
 	}
 	for _, list := range []*[]string{&config.Assume.Secrets, &config.Assume.Namespaces, &config.Assume.StorageClasses} {
-		*list = slices.Compact(slices.Sorted(slices.Values(*list)))
+		*list = text.Distinct(*list)
 	}
 	config.Assume.Kinds = knownKinds(t.Options.KnownKinds)
 	return config

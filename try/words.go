@@ -2,9 +2,9 @@ package try
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
@@ -60,5 +60,5 @@ func knownKindFlags(f lint.Finding) string {
 		}
 		all = append(all, flag)
 	}
-	return strings.Join(slices.Compact(slices.Sorted(slices.Values(all))), " ")
+	return strings.Join(text.Distinct(all), " ")
 }

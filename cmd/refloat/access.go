@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
@@ -119,6 +120,14 @@ func (a *access) plan(ctx context.Context, name string) (client.WithWatch, *v1be
 
 // clientFor returns a client for a connection to the management cluster.
 func clientFor(config *rest.Config) (client.WithWatch, error) {
+	c, err := plainClient(config)
+	if err != nil {
+		return nil, err
+	}
+	return watching{capi.AnyVersion(c), c}, nil
+}
+
+func plainClient(config *rest.Config) (client.WithWatch, error) {
 	scheme := runtime.NewScheme()
 	if err := controller.AddToScheme(scheme); err != nil {
 		return nil, err
@@ -127,7 +136,7 @@ func clientFor(config *rest.Config) (client.WithWatch, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reach the management cluster at %s: %w", config.Host, err)
 	}
-	return watching{capi.AnyVersion(c), c}, nil
+	return c, nil
 }
 
 // watching adds the watches of one client to another.
@@ -139,4 +148,15 @@ type watching struct {
 // Watch implements client.WithWatch.
 func (w watching) Watch(ctx context.Context, list client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
 	return w.watches.Watch(ctx, list, options...)
+}
+
+// onNamed returns the RunE of a command whose argument names an object of the management cluster.
+func (a *access) onNamed(run func(context.Context, client.WithWatch, client.ObjectKey) error) func(*cobra.Command, []string) error {
+	return func(cmd *cobra.Command, args []string) error {
+		c, namespace, err := a.connect()
+		if err != nil {
+			return err
+		}
+		return run(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: args[0]})
+	}
 }

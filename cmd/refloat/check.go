@@ -40,18 +40,14 @@ check and waits for it.
 
 Exit codes: 0 it can be rebuilt; 1 it cannot; 2 wrong usage; 3 unknown.`,
 		Args: oneArg("the name of a plan. List plans: refloat get plans"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, namespace, err := a.connect()
-			if err != nil {
-				return err
-			}
-			err = checkPlan(cmd.Context(), t, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, o)
+		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			err := checkPlan(ctx, t, c, key, o)
 			var exit *exitError
 			if err != nil && !errors.As(err, &exit) {
 				return &exitError{code: exitUnknown, err: err} // 1 means that it cannot be rebuilt
 			}
 			return err
-		},
+		}),
 	}
 	cmd.Flags().BoolVar(&o.now, "now", false, "check now and wait for the result")
 	durationVar(cmd.Flags(), &o.timeout, "timeout", 6*time.Minute, "with --now, how long to wait")

@@ -25,20 +25,15 @@ func approverCommand(t terminal, a *access, use, short, long string,
 ) *cobra.Command {
 	return &cobra.Command{
 		Use: use + " RUN|PLAN", Short: short, Long: long, Args: oneArg(whichRunOrPlan),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, namespace, err := a.connect()
-			if err != nil {
-				return err
-			}
-			key := client.ObjectKey{Namespace: namespace, Name: args[0]}
-			run, err := findRun(cmd.Context(), t, c, key, false)
+		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			run, err := findRun(ctx, t, c, key, false)
 			if err == nil {
-				err = requireUnambiguous(cmd.Context(), c, key, run)
+				err = requireUnambiguous(ctx, c, key, run)
 			}
 			if err != nil {
 				return err
 			}
-			created, err := answer(cmd.Context(), c, run)
+			created, err := answer(ctx, c, run)
 			if refused, ok := errors.AsType[request.RefusedError](err); ok {
 				return usageError("%w", refused)
 			}
@@ -47,7 +42,7 @@ func approverCommand(t terminal, a *access, use, short, long string,
 			}
 			_, err = fmt.Fprintf(t.Out, "runapproval/%s created\n", created.Name)
 			return err
-		},
+		}),
 	}
 }
 
@@ -122,17 +117,13 @@ func newCancelCommand(t terminal, a *access) *cobra.Command {
 		Use: "cancel RUN --reason WHY", Short: "Cancel a run", Args: oneArg(whichRun),
 		Long: `Cancel a run. A deletion that has started continues, applied objects stay, and a drill
 deletes its temporary cluster. A drill that only keeps its copy retains its result.`,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, namespace, err := a.connect()
+		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			run, err := readRun(ctx, c, key)
 			if err != nil {
 				return err
 			}
-			run, err := readRun(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: args[0]})
-			if err != nil {
-				return err
-			}
-			return cancel(cmd.Context(), t, c, run, reason)
-		},
+			return cancel(ctx, t, c, run, reason)
+		}),
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "reason, stored in the report")
 	return cmd

@@ -36,13 +36,9 @@ func newWatchCommand(t terminal, a *access) *cobra.Command {
 		Short: "Wait for a run to finish",
 		Long:  "Show the progress of a run.\n\n" + waitsForRun,
 		Args:  oneArg(whichRun),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, namespace, err := a.connect()
-			if err != nil {
-				return err
-			}
-			return follow(cmd.Context(), t, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, o)
-		},
+		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			return follow(ctx, t, c, key, o)
+		}),
 	}
 	durationVar(cmd.Flags(), &o.timeout, "timeout", 0, "how long to wait; the run continues (exit code 4)")
 	o.output.addFlag(cmd.Flags())

@@ -9,16 +9,13 @@ import (
 	agecrypt "filippo.io/age"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/fleet/backup"
 	"github.com/refloat-dev/refloat/fleet/backup/store"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
-	"github.com/refloat-dev/refloat/recovery/controller"
 )
 
 func newManagementCommand(t terminal, a *access) *cobra.Command {
@@ -45,13 +42,9 @@ func (a *access) wholeCluster() (*backup.Management, error) {
 	}
 	config.QPS = -1                           // the package limits concurrent requests
 	config.WarningHandler = rest.NoWarnings{} // they are about objects that the old cluster accepted
-	scheme := runtime.NewScheme()
-	if err := controller.AddToScheme(scheme); err != nil {
-		return nil, err
-	}
-	c, err := client.NewWithWatch(config, client.Options{Scheme: scheme})
+	c, err := plainClient(config)
 	if err != nil {
-		return nil, fmt.Errorf("reach the management cluster at %s: %w", config.Host, err)
+		return nil, err
 	}
 	return &backup.Management{Client: c, Server: config.Host, CA: config.CAData, Clock: clock.RealClock{}}, nil
 }

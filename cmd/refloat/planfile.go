@@ -23,6 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
 
@@ -83,7 +84,7 @@ func readPlans(file string) (plans []*v1beta1.RecoveryPlan, others []string, err
 			plans = append(plans, plan)
 		}
 	}
-	others = slices.Compact(slices.Sorted(slices.Values(others)))
+	others = text.Distinct(others)
 	if len(plans) == 0 {
 		return nil, nil, usageError("read plan: %s: expected a RecoveryPlan, got %s", file, cmp.Or(strings.Join(others, ", "), "an empty file"))
 	}

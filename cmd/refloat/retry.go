@@ -22,13 +22,9 @@ Nothing is deleted. The recovery time counts from the first attempt.
 
 ` + waitsForRun,
 		Args: oneArg(whichRun),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, namespace, err := a.connect()
-			if err != nil {
-				return err
-			}
-			return retryRun(cmd.Context(), t, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, o)
-		},
+		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			return retryRun(ctx, t, c, key, o)
+		}),
 	}
 	o.addFlags(cmd.Flags())
 	return cmd

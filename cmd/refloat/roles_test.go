@@ -21,7 +21,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
-	"github.com/refloat-dev/refloat/providers/local/clusterapi"
 	"github.com/refloat-dev/refloat/recovery/controller"
 )
 
@@ -55,7 +54,7 @@ func TestRolesOnTheWire(t *testing.T) {
 
 func installForFleet(t *testing.T, config *rest.Config) {
 	t.Helper()
-	definitions, err := clusterapi.Definitions()
+	definitions, err := testenv.CoreDefinitions()
 	if err != nil {
 		t.Fatal(err)
 	}

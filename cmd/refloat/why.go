@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"strings"
@@ -21,12 +22,8 @@ func newWhyCommand(t terminal, a *access) *cobra.Command {
 		Long: `Explain why a run is waiting or failed, since when, what happens next, and what you can do.
 For a plan, it explains the current run, or else the last one.`,
 		Args: oneArg(whichRunOrPlan),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, namespace, err := a.connect()
-			if err != nil {
-				return err
-			}
-			run, err := findRun(cmd.Context(), t, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, false)
+		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			run, err := findRun(ctx, t, c, key, false)
 			if err != nil {
 				return err
 			}
@@ -36,14 +33,14 @@ For a plan, it explains the current run, or else the last one.`,
 			}
 			answer := why.Explain(run, time.Now(), home)
 			// A user who cannot read the plan gets the answer without its recovery points.
-			if plan, err := findPlan(cmd.Context(), c, run.Namespace, run.Spec.PlanRef.Name); err == nil {
+			if plan, err := findPlan(ctx, c, run.Namespace, run.Spec.PlanRef.Name); err == nil {
 				answer.OfferPoint(run, plan, home)
 			}
 			if output.structured() {
 				return output.write(t.Out, answer)
 			}
 			return writeAnswer(t.Out, answer, time.Local)
-		},
+		}),
 	}
 	output.addFlag(cmd.Flags())
 	return cmd

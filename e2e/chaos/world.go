@@ -105,7 +105,7 @@ func (w *World) install(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	core, err := clusterapi.Definitions()
+	core, err := testenv.CoreDefinitions()
 	if err != nil {
 		return err
 	}

@@ -3,13 +3,14 @@ package backup
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // strict makes a write fail if an older provider would drop fields that it does not know.
@@ -62,7 +63,7 @@ func replacement(want, live *object) *object {
 	o := want.DeepCopy()
 	o.SetUID(live.GetUID())
 	o.SetResourceVersion(live.GetResourceVersion())
-	o.SetFinalizers(slices.Compact(slices.Sorted(slices.Values(append(want.GetFinalizers(), live.GetFinalizers()...)))))
+	o.SetFinalizers(text.Distinct(append(want.GetFinalizers(), live.GetFinalizers()...)))
 	return o
 }
 

@@ -99,7 +99,7 @@ func hookClient(m Message, last *error) (*retryablehttp.Client, error) {
 	}
 	transport.ResponseHeaderTimeout = 0 // a receiver may need time, for example to power a machine off; the message has its own timeout
 	c.RetryMax = tries
-	c.HTTPClient.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	c.HTTPClient.CheckRedirect = NoRedirect
 	policy := c.CheckRetry
 	c.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
 		switch {

@@ -15,9 +15,8 @@ import (
 // fails or the connection breaks. Other methods are sent once. It does not retry after a rate limit,
 // a timeout or a failure to connect, so a closed network does not delay a caller with many requests.
 func RetryReads(next http.RoundTripper) http.RoundTripper {
-	c := retrying(&http.Client{Transport: next, CheckRedirect: func(*http.Request, []*http.Request) error {
-		return http.ErrUseLastResponse // the client that uses this transport decides about redirects
-	}})
+	// The client that uses this transport decides about redirects.
+	c := retrying(&http.Client{Transport: next, CheckRedirect: NoRedirect})
 	c.CheckRetry = func(_ context.Context, response *http.Response, err error) (bool, error) {
 		if err != nil {
 			return errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET), nil
@@ -53,3 +52,6 @@ func retrying(once *http.Client) *retryablehttp.Client {
 	c.ErrorHandler = retryablehttp.PassthroughErrorHandler // its own errors contain the address
 	return c
 }
+
+// NoRedirect is the CheckRedirect of a client that returns a redirect instead of following it.
+func NoRedirect(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }

@@ -2,6 +2,7 @@ package text
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -27,4 +28,19 @@ func First(items []string, limit int) []string {
 		return items
 	}
 	return append(items[:limit:limit], fmt.Sprintf("and %d more", len(items)-limit))
+}
+
+// Distinct returns a sorted copy of the items in which each occurs once.
+func Distinct(items []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(items)))
+}
+
+// SplitList splits at commas, trims the items and drops the empty ones.
+func SplitList(list string) (items []string) {
+	for item := range strings.SplitSeq(list, ",") {
+		if item = strings.TrimSpace(item); item != "" {
+			items = append(items, item)
+		}
+	}
+	return items
 }

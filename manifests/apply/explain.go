@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
@@ -174,7 +175,7 @@ func (it *item) steadying() bool {
 // unprobed reports whether a workload has a container that is ready as soon as it runs.
 func unprobed(object manifests.Object) bool {
 	return slices.ContainsFunc(workload.Templates(object.Unstructured), func(t map[string]any) bool {
-		spec, _ := t["spec"].(map[string]any)
+		spec := nested.Map(t, "spec")
 		containers, _ := spec["containers"].([]any)
 		return slices.ContainsFunc(containers, func(c any) bool {
 			fields, _ := c.(map[string]any)

@@ -10,6 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // serverFields are metadata fields that only the API server sets. In a repository they are left
@@ -59,7 +61,7 @@ func encodeStringData(secret map[string]any) {
 	if !ok {
 		return
 	}
-	data, _ := secret["data"].(map[string]any)
+	data := nested.Map(secret, "data")
 	if data = maps.Clone(data); data == nil {
 		data = map[string]any{}
 	}
@@ -94,7 +96,7 @@ func dropPlaceholder(definition map[string]any) {
 	// Copy only the maps on the path, because a definition can be large.
 	at := definition
 	for _, field := range path[:len(path)-1] {
-		below, _ := at[field].(map[string]any)
+		below := nested.Map(at, field)
 		below = maps.Clone(below)
 		at[field] = below
 		at = below

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -217,7 +218,7 @@ func (o Options) privateNetworks() []any {
 	all := blocks(private...)
 	for i, network := range private {
 		var except []any
-		for _, host := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(o.LiveServers, o.OtherServers)))) {
+		for _, host := range text.Distinct(slices.Concat(o.LiveServers, o.OtherServers)) {
 			if ip, err := netip.ParseAddr(host); err == nil && netip.MustParsePrefix(network).Contains(ip) {
 				except = append(except, netip.PrefixFrom(ip, ip.BitLen()).String())
 			}

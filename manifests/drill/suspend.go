@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -61,7 +62,7 @@ func valuesOf(object, fields map[string]any) map[string]any {
 	for name, field := range fields {
 		values[name] = object[name]
 		if inner, isMap := field.(map[string]any); isMap {
-			below, _ := object[name].(map[string]any)
+			below := nested.Map(object, name)
 			values[name] = valuesOf(below, inner)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
@@ -256,7 +257,7 @@ func (t *argoTool) destinations() (others []string, here bool) {
 			here = true
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(others))), here
+	return text.Distinct(others), here
 }
 
 // noneHere warns when every Application deploys to another cluster. Then the names of this

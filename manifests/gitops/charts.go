@@ -198,7 +198,7 @@ func rendered(r flux.ChartRequest, from *helm.Chart, result *helm.Result) *flux.
 		Warnings:  result.Warnings,
 	}
 	for _, o := range result.Objects[result.Definitions:] {
-		if r.NoHooks && o.Rules != nil && o.Rules.Hook != nil {
+		if r.NoHooks && o.IsHook() {
 			out.IdleHooks = append(out.IdleHooks, o)
 		} else {
 			out.Objects = append(out.Objects, o)

@@ -12,6 +12,7 @@ import (
 	kjson "sigs.k8s.io/json"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
@@ -161,7 +162,7 @@ func (spec resourceSetSpec) inputs(def manifests.Object, where string, s flux.St
 		provider, known := s.Get(id)
 		var content map[string]any
 		if known {
-			content, _ = provider.Object["spec"].(map[string]any)
+			content = nested.Map(provider.Object, "spec")
 		}
 		switch {
 		case name == "":
@@ -176,7 +177,7 @@ func (spec resourceSetSpec) inputs(def manifests.Object, where string, s flux.St
 			return nil, leave("spec.inputsFrom[%d] names %s, which gets its inputs from a service (%v): write them to spec.inputs",
 				i, id, content["type"])
 		}
-		values, _ := content["defaultValues"].(map[string]any)
+		values := nested.Map(content, "defaultValues")
 		all = append(all, provided(values, provider))
 	}
 	if len(all) > mostInputs {

@@ -43,7 +43,7 @@ func twice(objects []manifests.Object) error {
 		id := o.ID()
 		if first, ok := seen[id]; ok {
 			message := fmt.Sprintf("%s is also rendered from %s: keep one, or give the paths different namespaces", id, first.Origin)
-			if o.Rules != nil && o.Rules.Hook != nil && o.Origin.Unit == first.Origin.Unit {
+			if o.IsHook() && o.Origin.Unit == first.Origin.Unit {
 				message = fmt.Sprintf("%s gets the same name as the one at %s: use different prefixes in generateName", id, first.Origin)
 			}
 			faults = append(faults, &render.InputError{File: o.Origin.File, Line: o.Origin.Line, Message: message, Err: render.ErrDuplicate})

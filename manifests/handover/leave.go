@@ -59,9 +59,8 @@ func (p Plan) unrepeatable() (units []string) {
 
 // syncsAgain reports whether Argo CD would sync an Application after Refloat has applied it, with a visible effect.
 func syncsAgain(app manifests.Object, objects []manifests.Object) bool {
-	isHook := func(o manifests.Object) bool { return o.EffectiveRules().Hook != nil }
 	isRequested := nested.Field(app.Object, "operation", "sync") != nil
-	if isRequested && slices.ContainsFunc(objects, isHook) {
+	if isRequested && slices.ContainsFunc(objects, manifests.Object.IsHook) {
 		return true
 	}
 	return (isRequested || argocd.SyncsAutomatically(app)) && slices.ContainsFunc(objects, differsForArgoCD)

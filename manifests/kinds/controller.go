@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Controller is a program of a product that runs in the cluster.
@@ -137,10 +138,7 @@ func (f *Feature) UsedBy(u *unstructured.Unstructured) bool {
 
 // HasImage reports whether an image is one of the controller.
 func (c *Controller) HasImage(image string) bool {
-	image, _, _ = strings.Cut(image, "@")
-	if tag := strings.LastIndexByte(image, ':'); tag > strings.LastIndexByte(image, '/') {
-		image = image[:tag]
-	}
+	image, _ = text.CutTag(image)
 	elements := strings.Split(image, "/")
 	return slices.ContainsFunc(c.Images, func(pattern string) bool {
 		first := len(elements) - 1 - strings.Count(pattern, "/")

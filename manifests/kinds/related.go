@@ -209,7 +209,7 @@ func DefinedBy(u *unstructured.Unstructured) (all []DefinedKind) {
 			k.Versions = append(k.Versions, v.All(u.Object)...)
 		}
 		if len(d.Versions) == 0 {
-			k.Versions = servedVersions(u)
+			k.Versions = ServedVersions(u)
 		}
 		if k.Group != "" && k.Kind != "" {
 			all = append(all, k)
@@ -218,7 +218,8 @@ func DefinedBy(u *unstructured.Unstructured) (all []DefinedKind) {
 	return all
 }
 
-func servedVersions(u *unstructured.Unstructured) (names []string) {
+// ServedVersions returns the names of the versions that a CRD serves.
+func ServedVersions(u *unstructured.Unstructured) (names []string) {
 	for _, v := range nested.Maps(u.Object, "spec", "versions") {
 		if name := nested.String(v, "name"); name != "" && nested.Bool(v, "served") {
 			names = append(names, name)

@@ -22,6 +22,8 @@ import (
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/utils/lru"
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Env names the directory with the files of a user.
@@ -232,11 +234,7 @@ func ImageInjector(image string) *Product {
 // AnnotatedHosts returns the DNS names that the annotations of an object request.
 func AnnotatedHosts(annotations map[string]string) (names []string) {
 	for _, key := range Collect(func(p *Product) []string { return p.HostAnnotations }) {
-		for name := range strings.SplitSeq(annotations[key], ",") {
-			if name = strings.TrimSpace(name); name != "" {
-				names = append(names, name)
-			}
-		}
+		names = append(names, text.SplitList(annotations[key])...)
 	}
 	return names
 }

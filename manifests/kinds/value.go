@@ -15,6 +15,8 @@ import (
 	"github.com/google/cel-go/ext"
 	"google.golang.org/protobuf/types/known/structpb"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // maxValueCost limits one evaluation. It allows to join a hundred backups with the volumes of all of them.
@@ -59,7 +61,7 @@ func jsonOf(v ref.Val) ([]byte, error) {
 // UnmarshalJSON reads the value.
 func (v *Value) UnmarshalJSON(raw []byte) (err error) {
 	if err = utiljson.Unmarshal(raw, &v.tree); err == nil {
-		v.tree, err = mapLeaves(v.tree, func(leaf any) (any, error) { return expressionOf(leaf), nil })
+		v.tree = nested.ConvertLeaves(v.tree, expressionOf)
 	}
 	return err
 }

@@ -118,10 +118,5 @@ func sample(items []*item) string {
 
 // ignores reports whether the annotation of the object suppresses a rule.
 func ignores(it *item, rule string) bool {
-	for _, name := range strings.Split(it.Annotations[keys.AnnotationLintIgnore], ",") {
-		if strings.TrimSpace(name) == rule {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(text.SplitList(it.Annotations[keys.AnnotationLintIgnore]), rule)
 }

@@ -7,6 +7,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // masked is not valid base64, so an API server refuses a masked Secret.
@@ -17,7 +19,7 @@ const masked = "***"
 func (t *Texts) Mask(object map[string]any) map[string]any {
 	out := t.maskFields(object)
 	t.restore(out, object, "apiVersion", "kind")
-	from, _ := object["metadata"].(map[string]any)
+	from := nested.Map(object, "metadata")
 	if to, ok := out["metadata"].(map[string]any); ok {
 		t.restore(to, from, "name", "namespace")
 	}

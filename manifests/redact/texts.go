@@ -14,6 +14,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 const (
@@ -98,7 +100,7 @@ var ordinary = regexp.MustCompile(`^([a-z]{1,12}(-[a-z]{1,8})?|([a-z-]+\.)+[a-z]
 // AddSecret adds the values in data and stringData of a Secret.
 func (t *Texts) AddSecret(secret *unstructured.Unstructured) {
 	for _, field := range []string{"data", "stringData"} {
-		entries, _ := secret.Object[field].(map[string]any)
+		entries := nested.Map(secret.Object, field)
 		for _, v := range entries {
 			text, _ := v.(string)
 			if plain, err := base64.StdEncoding.DecodeString(text); field == "data" && err == nil {

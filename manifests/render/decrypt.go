@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // Decrypter decrypts what the repository encrypts. Its errors continue a sentence about the
@@ -40,7 +42,7 @@ func Sealed(content map[string]any) bool {
 // sealedValues returns the keys of a Secret whose values are encrypted files, which a generator can
 // add.
 func sealedValues(content map[string]any) []string {
-	data, _ := content["data"].(map[string]any)
+	data := nested.Map(content, "data")
 	if content["kind"] != "Secret" || content["apiVersion"] != "v1" {
 		return nil
 	}

@@ -16,11 +16,11 @@ type found struct {
 	kustomizations []string // directories
 }
 
-// kustomizationNames are the file names that kustomize accepts, the preferred one first.
-var kustomizationNames = []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
+// KustomizationNames are the file names that kustomize accepts, the preferred one first.
+var KustomizationNames = []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
 
 func isKustomizationName(name string) bool {
-	return slices.Contains(kustomizationNames, name)
+	return slices.Contains(KustomizationNames, name)
 }
 
 func isManifestName(name string) bool {
@@ -74,7 +74,7 @@ func (r *renderer) enter(all *found, dir string) error {
 		all.files = append(all.files, chart) // the error for it explains that this is a chart; its templates may not cause one
 		return fs.SkipDir
 	}
-	for _, name := range kustomizationNames {
+	for _, name := range KustomizationNames {
 		file := path.Join(dir, name)
 		if _, err := fs.Stat(r.files, file); err != nil || !r.isKustomization(file) {
 			continue

@@ -231,8 +231,8 @@ var loads = regexp.MustCompile(`^(?i)(path|paths|file|files|env|envs|resources|p
 func remoteInside(file string, d document, n *yaml.Node, key string) error {
 	switch n.Kind {
 	case yaml.MappingNode:
-		for i := 0; i+1 < len(n.Content); i += 2 {
-			if err := remoteInside(file, d, resolved(n.Content[i+1]), resolved(n.Content[i]).Value); err != nil {
+		for name, value := range pairs(n) {
+			if err := remoteInside(file, d, resolved(value), resolved(name).Value); err != nil {
 				return err
 			}
 		}

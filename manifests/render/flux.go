@@ -110,7 +110,7 @@ func (r *renderer) scan(ctx context.Context, dir string) (names []string, err er
 // unlistable describes a file or directory that cannot be a resource; "" if it may be one.
 func (r *renderer) unlistable(name string, d fs.DirEntry) string {
 	if d.IsDir() {
-		if slices.ContainsFunc(kustomizationNames, func(file string) bool { return r.isComponent(path.Join(name, file)) }) {
+		if slices.ContainsFunc(KustomizationNames, func(file string) bool { return r.isComponent(path.Join(name, file)) }) {
 			return "a kustomize component"
 		}
 		return ""
@@ -214,8 +214,8 @@ func eachChild(a, b *yaml.Node, visit func(key string, inA, inB *yaml.Node)) {
 		return
 	}
 	inB, seen := map[string]*yaml.Node{}, map[string]bool{}
-	for i := 0; i+1 < len(b.Content); i += 2 {
-		inB[strings.ToLower(b.Content[i].Value)] = b.Content[i+1]
+	for key, value := range pairs(b) {
+		inB[strings.ToLower(key.Value)] = value
 	}
 	for i := len(a.Content) - 2; i >= 0; i -= 2 {
 		if key := strings.ToLower(a.Content[i].Value); !seen[key] {

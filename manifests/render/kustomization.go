@@ -26,11 +26,11 @@ func (k *kustomization) at(n *yaml.Node, field string) place {
 func (k *kustomization) value(name string, kind yaml.Kind) *yaml.Node {
 	k.changed = true
 	root := k.root
-	for i := 0; i+1 < len(root.Content); i += 2 {
-		if root.Content[i].Value != name {
+	for key, value := range pairs(root) {
+		if key.Value != name {
 			continue
 		}
-		n := resolved(root.Content[i+1])
+		n := resolved(value)
 		if n.Tag == "!!null" && kind != yaml.ScalarNode {
 			*n = yaml.Node{Kind: kind, Line: n.Line}
 		}
@@ -87,9 +87,9 @@ func unplaced(n *yaml.Node) {
 // without removes fields from a kustomization.
 func (k *kustomization) without(names ...string) {
 	var kept []*yaml.Node
-	for i := 0; i+1 < len(k.root.Content); i += 2 {
-		if !slices.Contains(names, k.root.Content[i].Value) {
-			kept = append(kept, k.root.Content[i], k.root.Content[i+1])
+	for key, value := range pairs(k.root) {
+		if !slices.Contains(names, key.Value) {
+			kept = append(kept, key, value)
 		}
 	}
 	k.root.Content = kept
@@ -107,11 +107,11 @@ func (k *kustomization) dropRemotes() {
 // onlyResources rejects configurations that are built with patches, because the files that
 // kustomize would then load are not known in advance.
 func (k *kustomization) onlyResources() {
-	for i := 0; i+1 < len(k.root.Content); i += 2 {
-		switch name := k.root.Content[i].Value; name {
+	for key := range pairs(k.root) {
+		switch name := key.Value; name {
 		case "apiVersion", "kind", "metadata", "resources":
 		default:
-			k.fault(k.at(k.root.Content[i], name), "is not supported in a kustomization that configures generators, "+
+			k.fault(k.at(key, name), "is not supported in a kustomization that configures generators, "+
 				"transformers or validators: list plain files")
 		}
 	}

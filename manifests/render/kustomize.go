@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/openapi"
 	sigsyaml "sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -180,8 +181,8 @@ func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 // kustomization asks for it.
 func (s *survey) origin(res *resource.Resource, content map[string]any) manifests.Origin {
 	origin := manifests.Origin{Unit: s.unit, File: s.root}
-	metadata, _ := content["metadata"].(map[string]any)
-	annotations, _ := metadata["annotations"].(map[string]any)
+	metadata := nested.Map(content, "metadata")
+	annotations := nested.Map(metadata, "annotations")
 	text, _ := annotations[originAnnotation].(string)
 	if text != "" && !s.keepOrigin {
 		delete(annotations, originAnnotation)

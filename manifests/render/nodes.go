@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"iter"
 	"regexp"
 	"slices"
 	"strconv"
@@ -163,8 +164,7 @@ func (c *checker) alias(n *yaml.Node, depth int) (weight, error) {
 // keys returns an error for duplicate keys, because parsers silently use the last one.
 func (c *checker) keys(n *yaml.Node) error {
 	seen := make(map[string]int, len(n.Content)/2)
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		key := n.Content[i]
+	for key, value := range pairs(n) {
 		if to := resolved(key); to != key && to.Kind == yaml.ScalarNode {
 			*key = yaml.Node{Kind: to.Kind, Tag: to.Tag, Style: to.Style, Value: to.Value, Line: key.Line}
 		}
@@ -177,7 +177,7 @@ func (c *checker) keys(n *yaml.Node) error {
 		if key.ShortTag() == "!!null" {
 			return c.fault(key, "has an empty key, or null or ~ as a key: write a name before the colon, and quote null and ~")
 		}
-		if key.ShortTag() == "!!merge" && !mergeable(n.Content[i+1]) {
+		if key.ShortTag() == "!!merge" && !mergeable(value) {
 			return c.fault(key, "merges (<<) a value that is not a mapping")
 		}
 		if first, twice := seen[key.Value]; twice {
@@ -206,9 +206,9 @@ func field(n *yaml.Node, name string) *yaml.Node {
 	if n == nil || n.Kind != yaml.MappingNode {
 		return nil
 	}
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		if n.Content[i].Value == name {
-			return resolved(n.Content[i+1])
+	for key, value := range pairs(n) {
+		if key.Value == name {
+			return resolved(value)
 		}
 	}
 	return nil
@@ -228,4 +228,15 @@ func resolved(n *yaml.Node) *yaml.Node {
 		return n.Alias
 	}
 	return n
+}
+
+// pairs yields the keys and values of a mapping, including those that are added meanwhile.
+func pairs(n *yaml.Node) iter.Seq2[*yaml.Node, *yaml.Node] {
+	return func(yield func(key, value *yaml.Node) bool) {
+		for i := 1; i < len(n.Content); i += 2 {
+			if !yield(n.Content[i-1], n.Content[i]) {
+				return
+			}
+		}
+	}
 }

@@ -248,7 +248,7 @@ func shown(value any) string {
 
 // generated reports whether an object has a valid generateName and no name.
 func (i item) generated() bool {
-	metadata, _ := i.content["metadata"].(map[string]any)
+	metadata := nested.Map(i.content, "metadata")
 	prefix, ok := metadata["generateName"].(string)
 	if !ok || metadata["name"] != nil || len(content.IsPathSegmentPrefix(prefix)) > 0 || !printable(prefix) {
 		return false

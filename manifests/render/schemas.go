@@ -150,7 +150,7 @@ func schemaHolders(object map[string]any) (holders []map[string]any) {
 }
 
 func placeholderIn(holder map[string]any) string {
-	schema, _ := holder[schemaField].(map[string]any)
+	schema := nested.Map(holder, schemaField)
 	if name, ok := schema[placeholderKey].(string); ok && len(schema) == 1 {
 		return name
 	}

@@ -124,9 +124,8 @@ func (s *survey) directory(ctx context.Context, dir string, from place, forConfi
 	k.plainlyWritten()
 	s.earlyNamespace(k)
 	k.ksops(dir)
-	for i := 0; i+1 < len(k.root.Content); i += 2 {
-		name, value := k.root.Content[i].Value, resolved(k.root.Content[i+1])
-		s.field(ctx, k, dir, name, value, forConfigs)
+	for key, value := range pairs(k.root) {
+		s.field(ctx, k, dir, key.Value, resolved(value), forConfigs)
 	}
 	s.charts.listCharts(k, dir, s.overlay)
 	s.asNewer(k, dir)
@@ -141,7 +140,7 @@ func (s *survey) directory(ctx context.Context, dir string, from place, forConfi
 // kustomizationIn returns the kustomization file of a directory. Several are an error.
 func (s *survey) kustomizationIn(dir string, from place) (string, bool) {
 	var names []string
-	for _, name := range kustomizationNames {
+	for _, name := range KustomizationNames {
 		if info, err := fs.Stat(s.r.files, path.Join(dir, name)); err == nil && !info.IsDir() {
 			names = append(names, path.Join(dir, name))
 		}

@@ -58,7 +58,7 @@ func Kustomization(ctx context.Context, t Target, c Changes, o Options) (*Result
 			empty := manifests.Warningf("%s: contains no manifests", tree.OriginIn(t.Files, dir))
 			return &Result{Warnings: append(r.warnings.sorted(), empty)}, nil
 		}
-		r.files = tree.Over(t.Files, map[string][]byte{path.Join(dir, kustomizationNames[0]): text})
+		r.files = tree.Over(t.Files, map[string][]byte{path.Join(dir, KustomizationNames[0]): text})
 	}
 	objects, err := r.kustomize(ctx, t.Unit, dir)
 	if err != nil {
@@ -92,7 +92,7 @@ func Files(ctx context.Context, t Target, files []string, o Options) (*Result, e
 }
 
 func (r *renderer) hasKustomization(dir string) bool {
-	for _, name := range kustomizationNames {
+	for _, name := range KustomizationNames {
 		file := path.Join(dir, name)
 		if info, err := fs.Stat(r.files, file); err == nil && !info.IsDir() {
 			return true
@@ -158,7 +158,7 @@ func Patched(ctx context.Context, unit string, objects []manifests.Object, c Cha
 	if err != nil {
 		return nil, err
 	}
-	files[kustomizationNames[0]] = text
+	files[KustomizationNames[0]] = text
 	o.Decrypt = nil
 	r := newRenderer(tree.Over(nil, files), unit, o)
 	r.changes, r.flux = &c, c.Flux

@@ -176,17 +176,15 @@ func (i *fileInfo) Mode() fs.FileMode {
 }
 
 type dirEntry struct {
-	info *fileInfo
-	dir  string
+	*fileInfo
+	dir string
 }
 
-func (d dirEntry) Name() string      { return d.info.name }
-func (d dirEntry) IsDir() bool       { return d.info.IsDir() }
-func (d dirEntry) Type() fs.FileMode { return d.info.Mode().Type() }
+func (d dirEntry) Type() fs.FileMode { return d.Mode().Type() }
 func (d dirEntry) String() string    { return fs.FormatDirEntry(d) }
 
 func (d dirEntry) Info() (fs.FileInfo, error) {
-	info := *d.info
+	info := *d.fileInfo
 	info.tree.reads.note(path.Join(d.dir, info.name), "stat", false)
 	return &info, info.measure()
 }

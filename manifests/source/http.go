@@ -47,7 +47,7 @@ func (r *remote) httpTransport(limits Limits) (_ transport.Transport, closeIdle 
 	}
 	client := httpclient.NewClient(httpclient.Options{TLS: config, Proxy: proxy})
 	// The outer client decides about redirects.
-	client.HTTPClient.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	client.HTTPClient.CheckRedirect = httpclient.NoRedirect
 	retry := client.CheckRetry
 	client.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
 		r.retryAfter = retryAfter(response)

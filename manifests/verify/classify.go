@@ -280,7 +280,7 @@ func classify(s stray, makers *makers, wanted map[manifests.ID]bool) (Class, str
 	case wanted[Klusterlet()] && ofKlusterlet(s):
 		return Expected, "the agent of the hub"
 	}
-	if reason := derivedFrom(s, known); reason != "" {
+	if reason := cmp.Or(byKind(s, known), byProduct(s, known), ofOLM(s, known)); reason != "" {
 		return Derived, reason
 	}
 	if class, reason := makers.explain(s); reason != "" {

@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,12 +15,6 @@ const (
 	serviceOfSlice    = "kubernetes.io/service-name"
 	helmRecord        = "sh.helm.release.v1."
 )
-
-// derivedFrom returns the reason if another object explains why this one exists. It returns an
-// empty string otherwise.
-func derivedFrom(s stray, known map[manifests.ID]bool) string {
-	return cmp.Or(byKind(s, known), byProduct(s, known), ofOLM(s, known))
-}
 
 // byProduct returns the reason that the file of a product gives.
 func byProduct(s stray, known map[manifests.ID]bool) string {

@@ -219,7 +219,7 @@ func (p *pruner) owned(from string, path []string, fields map[string]any, want, 
 		left := -1
 		switch h := have[name].(type) {
 		case map[string]any:
-			w, _ := want[name].(map[string]any)
+			w := nested.Map(want, name)
 			if w == nil {
 				w = map[string]any{}
 			}

@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/secret"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -261,7 +262,7 @@ func readyNodes(ctx context.Context, access kubernetes.Interface, enough int) (r
 			return 0, "", err
 		}
 		for i := range page.Items {
-			if nodeReady(&page.Items[i]) {
+			if util.IsNodeReady(&page.Items[i]) {
 				ready++
 			} else if notReady == "" {
 				notReady = whyNotReady(&page.Items[i])
@@ -282,10 +283,4 @@ func whyNotReady(node *corev1.Node) string {
 		}
 	}
 	return ""
-}
-
-func nodeReady(node *corev1.Node) bool {
-	return slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
-		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
-	})
 }

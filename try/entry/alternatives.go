@@ -6,6 +6,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // environmentDirs are the names of directories with one subdirectory for each cluster.
@@ -22,7 +24,7 @@ func (s *scanner) clusters(entries []*entry, dir string) (clusters []Cluster) {
 			names = append(names, e.label)
 		}
 	}
-	if names = slices.Compact(slices.Sorted(slices.Values(names))); len(names) == 0 {
+	if names = text.Distinct(names); len(names) == 0 {
 		names = []string{""}
 	}
 	for _, e := range entries {
@@ -143,7 +145,7 @@ func (s *scanner) cluster(name string, group []*entry) Cluster {
 			c.Guessed = append(c.Guessed, p)
 		}
 	}
-	c.Paths = slices.Compact(slices.Sorted(slices.Values(c.Paths)))
+	c.Paths = text.Distinct(c.Paths)
 	return c
 }
 

@@ -44,7 +44,7 @@ func newGraph(parts []*part) graph {
 			}
 		}
 		g.next[p] = slices.Clone(g.includes[p])
-		for _, pattern := range slices.Compact(slices.Sorted(slices.Values(p.deploys))) {
+		for _, pattern := range text.Distinct(p.deploys) {
 			g.next[p] = append(g.next[p], g.at(pattern)...)
 		}
 	}

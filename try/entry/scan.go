@@ -72,8 +72,7 @@ type scanner struct {
 }
 
 var (
-	kustomizationNames = []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
-	notDeployed        = regexp.MustCompile(`(?i)^_?(archived?|cue\.mod|deprecated|disabled|docs?|e2e|examples?|` +
+	notDeployed = regexp.MustCompile(`(?i)^_?(archived?|cue\.mod|deprecated|disabled|docs?|e2e|examples?|` +
 		`hack|node_modules|old|samples|starters|testdata|tests|vendor)$`)
 	// foreignGroups are those of tools, and of a management cluster.
 	foreignGroups = regexp.MustCompile(`^((scaffolder\.)?backstage\.io|kops\.k8s\.io|refloat\.dev|tanka\.dev|kpt\.dev|` +
@@ -94,8 +93,8 @@ func (s *scanner) scan(dir string, inner bool) {
 	if has("gotk-sync.yaml") {
 		s.synced = append(s.synced, path.Dir(dir))
 	}
-	if i := slices.IndexFunc(kustomizationNames, has); i >= 0 {
-		inner = s.kustomization(path.Join(dir, kustomizationNames[i]), inner) || inner
+	if i := slices.IndexFunc(render.KustomizationNames, has); i >= 0 {
+		inner = s.kustomization(path.Join(dir, render.KustomizationNames[i]), inner) || inner
 	} else if has("Chart.yaml") {
 		s.chart(dir, inner)
 		entries = slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return e.IsDir() })
@@ -123,7 +122,7 @@ func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
 	} else if templateName.MatchString(name) && !inChart && manifest.Match(content()) {
 		s.unread = append(s.unread, Unread{File: name})
 	} else if !hidden && !inChart && slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(name)) &&
-		!slices.Contains(kustomizationNames, e.Name()) {
+		!slices.Contains(render.KustomizationNames, e.Name()) {
 		s.file(name, content(), inner)
 	}
 }

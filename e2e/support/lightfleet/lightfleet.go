@@ -119,7 +119,7 @@ func (f *Fleet) startManagement(ctx context.Context, binaries assets.Binaries) e
 
 func (f *Fleet) install(ctx context.Context, other []*apiextensionsv1.CustomResourceDefinition) error {
 	own, err := crds.All()
-	core, coreErr := clusterapi.Definitions()
+	core, coreErr := testenv.CoreDefinitions()
 	local, localErr := localcrds.All()
 	policies, policiesErr := admission.All()
 	rights, rightsErr := deploy.Access()

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/version"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -121,7 +122,7 @@ func mutated(objects []manifests.Object) []admissionv1.Rule {
 }
 
 func matches(list []string, name string) bool {
-	return slices.Contains(list, name) || slices.Contains(list, "*") || slices.Contains(list, "*/*")
+	return text.Overlap(list, []string{name, "*", "*/*"})
 }
 
 // definedAlike reports whether the present cluster validates a kind by the definition in the manifests.

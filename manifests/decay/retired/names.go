@@ -1,6 +1,10 @@
 package retired
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
+)
 
 const dockerHub = "docker.io"
 
@@ -28,7 +32,7 @@ func Normalize(address string) string {
 // the tag latest, unless it has a digest.
 func SplitImage(name string) (repository, tag string) {
 	name = strings.TrimSpace(name)
-	repository, tag = cutTag(name)
+	repository, tag = text.CutTag(name)
 	if tag == "" && !strings.Contains(name, "@") {
 		tag = "latest"
 	}
@@ -46,15 +50,6 @@ func SplitImage(name string) (repository, tag string) {
 func hasRegistry(name string) bool {
 	first, _, ok := strings.Cut(name, "/")
 	return ok && (strings.ContainsAny(first, ".:") || first == "localhost" || first != strings.ToLower(first))
-}
-
-// cutTag removes the tag and the digest from a name.
-func cutTag(name string) (repository, tag string) {
-	name, _, _ = strings.Cut(name, "@")
-	if i := strings.LastIndexByte(name, ':'); i > strings.LastIndexByte(name, '/') {
-		return name[:i], name[i+1:]
-	}
-	return name, ""
 }
 
 // IsOCI reports whether an address is in an OCI registry. Argo CD writes those without a scheme.

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Table is a list of rows. It does not change, so goroutines can share it.
@@ -44,7 +46,7 @@ func (t *Table) URL(address, chart string) (Row, bool) {
 	if !IsOCI(address) {
 		return t.find(key, chart, HelmRepo)
 	}
-	repository, _ := cutTag(path.Join(key, chart)) // in a registry, the name of a chart is part of the path
+	repository, _ := text.CutTag(path.Join(key, chart)) // in a registry, the name of a chart is part of the path
 	return t.find(repository, chart, Image, OCIChart)
 }
 

@@ -162,7 +162,7 @@ func (s *set) application(template map[string]any, p params) (manifests.Object, 
 			return manifests.Object{}, fmt.Errorf("spec.templatePatch: %w", err)
 		}
 	}
-	metadata, _ := app["metadata"].(map[string]any)
+	metadata := nested.Map(app, "metadata")
 	name, _ := metadata["name"].(string)
 	switch {
 	case name == "":

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -84,7 +85,7 @@ func (r *reading) neverRuns(types []string) {
 // if Argo CD's annotation names no type, or only deletions.
 func (r *reading) hookTypes() (types []string, isHook bool) {
 	known := []string{hookPreSync, hookSync, hookPostSync, hookSyncFail, hookPreDelete, hookPostDelete, hookSkip}
-	own := options(r.annotations[annotationHook])
+	own := text.SplitList(r.annotations[annotationHook])
 	for _, t := range own {
 		if slices.Contains(known, t) {
 			types = append(types, t)
@@ -95,7 +96,7 @@ func (r *reading) hookTypes() (types []string, isHook bool) {
 	}
 	_, isOwn := r.annotations[annotationHook]
 	helm, isHelm := r.annotations[annotationHelmHook]
-	for _, t := range options(helm) {
+	for _, t := range text.SplitList(helm) {
 		if mapped, ok := helmHooks[t]; ok {
 			types = append(types, mapped)
 		}
@@ -107,8 +108,8 @@ func (r *reading) hookTypes() (types []string, isHook bool) {
 // deletion reads the delete policies. The default, BeforeHookCreation, has no effect on a new
 // cluster, because the hook has never run there.
 func (r *reading) deletion() *manifests.Hook {
-	policies := options(r.annotations[annotationHookDelete])
-	for _, p := range options(r.annotations[annotationHelmHookDelete]) {
+	policies := text.SplitList(r.annotations[annotationHookDelete])
+	for _, p := range text.SplitList(r.annotations[annotationHelmHookDelete]) {
 		policies = append(policies, helmDeletePolicies[p])
 	}
 	return &manifests.Hook{

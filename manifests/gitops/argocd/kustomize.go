@@ -18,14 +18,12 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/internal/defect"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
-
-// kustomizationNames are sorted in the order in which kustomize looks for them.
-var kustomizationNames = []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
 
 // kustomization returns the name of the directory's kustomization file; "" if there is none.
 func (j *sourceJob) kustomization() string {
-	for _, name := range kustomizationNames {
+	for _, name := range render.KustomizationNames {
 		if j.exists(name) {
 			return name
 		}
@@ -276,7 +274,7 @@ func (e *kustomizeEdit) components() error {
 			return err
 		}
 		has := func(name string) bool { return e.job.exists(path.Join(c, name)) }
-		if e.options.IgnoreMissingComponents && !slices.ContainsFunc(kustomizationNames, has) {
+		if e.options.IgnoreMissingComponents && !slices.ContainsFunc(render.KustomizationNames, has) {
 			continue
 		}
 		for _, name := range e.matching(c, dir) {

@@ -6,6 +6,8 @@ import (
 	"reflect"
 
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // mergePatch merges as in RFC 7396: null deletes a field, and lists are replaced.
@@ -19,7 +21,7 @@ func mergePatch(target map[string]any, patch map[string]any) map[string]any {
 		case value == nil:
 			delete(target, key)
 		case isMap:
-			below, _ := target[key].(map[string]any)
+			below := nested.Map(target, key)
 			target[key] = mergePatch(below, sub)
 		default:
 			target[key] = value

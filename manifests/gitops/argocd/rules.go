@@ -78,14 +78,3 @@ func cut(s string) string {
 	const most = 60
 	return words.Shorten(s, most)
 }
-
-// options splits a comma-separated annotation.
-func options(text string) []string {
-	var all []string
-	for _, o := range strings.Split(text, ",") {
-		if o = strings.TrimSpace(o); o != "" {
-			all = append(all, o)
-		}
-	}
-	return all
-}

@@ -251,7 +251,7 @@ func (j *sourceJob) detected() (string, error) {
 				return "", fmt.Errorf("%s makes Argo CD take the directory for a chart: rename the file", cut(e.Name()))
 			}
 			return "helm", nil
-		case slices.Contains(kustomizationNames, e.Name()):
+		case slices.Contains(render.KustomizationNames, e.Name()):
 			return "kustomize", nil
 		}
 	}

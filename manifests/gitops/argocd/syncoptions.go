@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -21,7 +22,7 @@ var withoutEffect = map[string]bool{
 // syncOptions reads the sync options of one object. An object with ServerSideApply=false or
 // Validate=false is only created, because server-side apply could reject it.
 func (r *reading) syncOptions() {
-	for _, option := range options(r.annotations[annotationSyncOptions]) {
+	for _, option := range text.SplitList(r.annotations[annotationSyncOptions]) {
 		name, value, _ := strings.Cut(option, "=")
 		switch {
 		case (name == "ServerSideApply" || name == "Validate") && value == "false":
@@ -43,14 +44,14 @@ func KeepsLastApplied(application, o manifests.Object) bool {
 
 // appliesServerSide reports whether the options of an Application and its object ask for server-side apply.
 func appliesServerSide(application, o manifests.Object) bool {
-	own := options(o.GetAnnotations()[annotationSyncOptions])
+	own := text.SplitList(o.GetAnnotations()[annotationSyncOptions])
 	return syncsWith(application, o, "ServerSideApply=true") && !slices.Contains(own, "ServerSideApply=false")
 }
 
 // syncsWith reports whether an Application or its object has a sync option.
 func syncsWith(application, o manifests.Object, option string) bool {
 	ofAll := nested.Strings(application.Object, "spec", "syncPolicy", "syncOptions")
-	return slices.Contains(ofAll, option) || slices.Contains(options(o.GetAnnotations()[annotationSyncOptions]), option)
+	return slices.Contains(ofAll, option) || slices.Contains(text.SplitList(o.GetAnnotations()[annotationSyncOptions]), option)
 }
 
 // SyncsAutomatically reports whether Argo CD syncs an Application without a user.

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	kjson "sigs.k8s.io/json"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render/jsonnet"
 )
@@ -187,7 +188,7 @@ func decode(o manifests.Object, into any) error {
 //
 // Foreign text: sigs.k8s.io/json has one type for unknown and duplicate fields.
 func unknownFields(o manifests.Object) (fields []string) {
-	spec, _ := o.Object["spec"].(map[string]any)
+	spec := nested.Map(o.Object, "spec")
 	text, _ := json.Marshal(map[string]any{"source": spec["source"], "sources": spec["sources"]}) // decode has reported its errors
 	strict, _ := kjson.UnmarshalStrict(text, &applicationSpec{})
 	for _, e := range strict {

@@ -65,7 +65,7 @@ const anything = "encrypted"
 func placeholders(o manifests.Object) map[string][]byte {
 	data := map[string][]byte{}
 	for _, field := range []string{"data", "stringData"} {
-		entries, _ := o.Object[field].(map[string]any)
+		entries := nested.Map(o.Object, field)
 		for key := range entries {
 			data[key] = []byte(anything)
 		}

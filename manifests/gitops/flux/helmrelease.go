@@ -8,11 +8,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/kustomize/api/types"
 
-	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
@@ -161,10 +162,7 @@ func (r *reader) keepsCRDs(install installSpec) bool {
 
 // serverSide reports whether helm-controller installs with server-side apply.
 func (r *reader) serverSide(install installSpec) bool {
-	if install.ServerSideApply != nil {
-		return *install.ServerSideApply
-	}
-	return !r.ClientSideApply && !r.Helm3
+	return ptr.Deref(install.ServerSideApply, !r.ClientSideApply && !r.Helm3)
 }
 
 // releaseName returns the same name as helm-controller.
@@ -187,10 +185,8 @@ func installed(s State) []string {
 	var all []string
 	for _, crd := range s.List(render.CRDKind) {
 		gk := manifests.DefinedKind(crd.Object)
-		for _, version := range nested.Maps(crd.Object, "spec", "versions") {
-			if name := nested.String(version, "name"); name != "" && nested.Bool(version, "served") {
-				all = append(all, gk.Group+"/"+name, gk.Group+"/"+name+"/"+gk.Kind)
-			}
+		for _, name := range kinds.ServedVersions(crd.Unstructured) {
+			all = append(all, gk.Group+"/"+name, gk.Group+"/"+name+"/"+gk.Kind)
 		}
 	}
 	return all

@@ -26,14 +26,14 @@ func (r *reader) labeled(spec helmReleaseSpec, request ChartRequest, chart *Char
 	}
 	all = append(all, withoutTwins(chart.Objects)...)
 	for _, o := range slices.Concat(chart.Objects, chart.IdleHooks) {
-		if isHook(o) && request.Strategy == helm.NoHooks {
+		if o.IsHook() && request.Strategy == helm.NoHooks {
 			continue
 		}
 		if m := spec.CommonMetadata; m != nil {
 			insert(o, "labels", m.Labels)
 			insert(o, "annotations", m.Annotations)
 		}
-		if insert(o, "labels", owner); !isHook(o) {
+		if insert(o, "labels", owner); !o.IsHook() {
 			r.overwrite(o, o.ID(), map[string]string{"app.kubernetes.io/managed-by": "Helm"}, map[string]string{
 				"meta.helm.sh/release-name": request.Release, "meta.helm.sh/release-namespace": request.Namespace,
 			})
@@ -41,8 +41,6 @@ func (r *reader) labeled(spec helmReleaseSpec, request ChartRequest, chart *Char
 	}
 	return all
 }
-
-func isHook(o manifests.Object) bool { return o.Rules != nil && o.Rules.Hook != nil }
 
 // insert adds labels or annotations like kustomize, which keeps values that are not strings.
 func insert(o manifests.Object, field string, entries map[string]string) {
@@ -60,13 +58,13 @@ func withoutTwins(objects []manifests.Object) []manifests.Object {
 	objects = slices.Clone(objects)
 	hooks := map[manifests.ID]*manifests.Object{}
 	for i, o := range objects {
-		if isHook(o) && o.Rules.Phase == manifests.PhaseBefore {
+		if o.IsHook() && o.Rules.Phase == manifests.PhaseBefore {
 			hooks[o.ID()] = &objects[i]
 		}
 	}
 	for i, o := range slices.Clone(objects) {
 		hook := hooks[o.ID()]
-		if hook == nil || isHook(o) {
+		if hook == nil || o.IsHook() {
 			continue
 		}
 		rules, bare := *hook.Rules, hook.DeepCopy()

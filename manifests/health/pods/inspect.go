@@ -134,14 +134,14 @@ func (in Inspector) Inspect(ctx context.Context, object manifests.Object, logs L
 
 func hasImage(object manifests.Object, image string) bool {
 	return image != "" && slices.ContainsFunc(workload.Templates(object.Unstructured), func(t map[string]any) bool {
-		spec, _ := t["spec"].(map[string]any)
+		spec := nested.Map(t, "spec")
 		return slices.ContainsFunc(workload.Containers(spec), func(c map[string]any) bool { return c["image"] == image })
 	})
 }
 
 func (in Inspector) describe(ctx context.Context, pod *corev1.Pod, t trouble, withLog bool) Finding {
 	f, why := Finding{Cause: t.cause}, in.Confidential.Scrub(t.why)
-	for _, image := range slices.Compact(slices.Sorted(slices.Values(t.unpulled))) {
+	for _, image := range text.Distinct(t.unpulled) {
 		f.Unpulled = append(f.Unpulled, in.Confidential.Scrub(image))
 	}
 	if withLog = withLog && t.container != ""; withLog || t.output != "" {

@@ -67,7 +67,7 @@ func usersOf(objects []manifests.Object) map[int][]int {
 func templatesOf(i int, o manifests.Object) (all []template) {
 	for _, t := range workload.Templates(o.Unstructured) {
 		set, _, _ := unstructured.NestedStringMap(t, "metadata", "labels")
-		spec, _ := t["spec"].(map[string]any)
+		spec := nested.Map(t, "spec")
 		all = append(all, template{object: i, namespace: o.GetNamespace(), labels: set, spec: spec})
 	}
 	return all

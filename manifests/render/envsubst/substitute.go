@@ -10,6 +10,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -225,14 +226,10 @@ func firstUsed(text string, values Values) string {
 
 func known(values Values) string {
 	const shown = 12
-	names := make([]string, 0, len(values))
-	for n := range values {
-		names = append(names, n)
-	}
+	names := slices.Sorted(maps.Keys(values))
 	if len(names) == 0 {
 		return "none"
 	}
-	slices.Sort(names)
 	list := strings.Join(names[:min(shown, len(names))], ", ")
 	if len(names) > shown {
 		list += ", …"

@@ -32,7 +32,7 @@ func newClient(auth Auth) (*client, error) {
 	}
 	retrying := httpclient.NewClient(httpclient.Options{TLS: config})
 	// The outer client decides about redirects.
-	retrying.HTTPClient.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	retrying.HTTPClient.CheckRedirect = httpclient.NoRedirect
 	return &client{
 		Client: &http.Client{Transport: &retryablehttp.RoundTripper{Client: retrying}, CheckRedirect: checkRedirect},
 		close:  retrying.HTTPClient.CloseIdleConnections,

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -120,12 +121,4 @@ func phaseOf(events []string, sync bool) (manifests.Phase, string) {
 }
 
 // words splits a comma-separated annotation into lower-case words.
-func words(text string) []string {
-	var all []string
-	for word := range strings.SplitSeq(text, ",") {
-		if word = strings.ToLower(strings.TrimSpace(word)); word != "" {
-			all = append(all, word)
-		}
-	}
-	return all
-}
+func words(list string) []string { return text.SplitList(strings.ToLower(list)) }

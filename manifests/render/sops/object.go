@@ -11,6 +11,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // metadataKey is the field in which SOPS stores its metadata.
@@ -23,7 +25,7 @@ func Encrypted(u *unstructured.Unstructured) bool {
 
 // whole reports whether the object itself is a SOPS document.
 func whole(u *unstructured.Unstructured) bool {
-	metadata, _ := u.Object[metadataKey].(map[string]any)
+	metadata := nested.Map(u.Object, metadataKey)
 	return metadata["mac"] != nil
 }
 
@@ -65,7 +67,7 @@ func embedded(u *unstructured.Unstructured) map[string][]byte {
 	if gvk := u.GroupVersionKind(); gvk.Group != "" || gvk.Kind != "Secret" {
 		return nil
 	}
-	data, _ := u.Object["data"].(map[string]any)
+	data := nested.Map(u.Object, "data")
 	var found map[string][]byte
 	for key, v := range data {
 		text, ok := v.(string)
@@ -97,7 +99,7 @@ func (k *Keys) values(u *unstructured.Unstructured) (bool, error) {
 		}
 		plain[key] = content
 	}
-	data, _ := u.Object["data"].(map[string]any)
+	data := nested.Map(u.Object, "data")
 	for key, content := range plain {
 		data[key] = base64.StdEncoding.EncodeToString(content)
 	}

@@ -64,8 +64,8 @@ var ofNodes = []string{
 // of the pod. It excludes parents of system directories, because pods mount them to read the
 // system.
 func dataPath(volume map[string]any) string {
-	host, _ := volume["hostPath"].(map[string]any)
-	at, _ := host["path"].(string)
+	host := nested.Map(volume, "hostPath")
+	at := nested.String(host, "path")
 	if at == "" || slices.Contains([]any{"Socket", "CharDevice", "BlockDevice"}, host["type"]) || strings.HasSuffix(at, ".sock") {
 		return ""
 	}

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -23,16 +22,6 @@ type components struct {
 	definitions []*apiextensionsv1.CustomResourceDefinition
 	mutating    []*admissionv1.MutatingWebhookConfiguration
 	validating  []*admissionv1.ValidatingWebhookConfiguration
-}
-
-// Definitions returns the definitions of Cluster API core with only their storage version, for API
-// servers without its webhooks.
-func Definitions() ([]*apiextensionsv1.CustomResourceDefinition, error) {
-	c, err := Core.read()
-	for _, d := range c.definitions {
-		d.Spec.Versions = slices.DeleteFunc(d.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool { return !v.Storage })
-	}
-	return c.definitions, err
 }
 
 // Definitions returns the definitions of the controller with all served versions. Its webhook

@@ -41,9 +41,7 @@ type Endpoint struct {
 }
 
 // String returns the URL.
-func (e Endpoint) String() string { return "https://" + e.address() }
-
-func (e Endpoint) address() string { return net.JoinHostPort(e.Host, strconv.Itoa(e.Port)) }
+func (e Endpoint) String() string { return "https://" + net.JoinHostPort(e.Host, strconv.Itoa(e.Port)) }
 
 // User is the user of a client certificate.
 type User struct {

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/cluster-api/util"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/local/api"
@@ -114,7 +115,7 @@ func (p *Pool) nodeLabels(name string, index int) map[string]string {
 // nodeLabels returns the labels of a node: those from the user, those that every node has, and one
 // for the kind of node. User labels have the lowest priority.
 func nodeLabels(extra map[string]string, kind, kindValue, name, zone string) map[string]string {
-	all := merged(extra, map[string]string{
+	all := labels.Merge(extra, map[string]string{
 		kind:                           kindValue,
 		keys.LabelSimulated:            api.SimulatedValue,
 		"type":                         "kwok",
@@ -151,13 +152,13 @@ func compareNodes(pool *Pool, existing []corev1.Node) nodeChanges {
 			changes.create = append(changes.create, want)
 			continue
 		}
-		if ready(node) && node.DeletionTimestamp.IsZero() {
+		if util.IsNodeReady(node) && node.DeletionTimestamp.IsZero() {
 			changes.count.Ready++
 		}
-		annotations := merged(want.Annotations, node.Annotations) // "refloat sandbox break" sets other values
+		annotations := labels.Merge(want.Annotations, node.Annotations) // "refloat sandbox break" sets other values
 		if !contains(node.Labels, want.Labels) || !contains(node.Annotations, annotations) {
 			changed := node.DeepCopy()
-			changed.Labels = merged(node.Labels, want.Labels)
+			changed.Labels = labels.Merge(node.Labels, want.Labels)
 			changed.Annotations = annotations
 			changes.relabel = append(changes.relabel, changed)
 		}
@@ -173,12 +174,6 @@ func compareNodes(pool *Pool, existing []corev1.Node) nodeChanges {
 	return changes
 }
 
-func ready(node *corev1.Node) bool {
-	return slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
-		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
-	})
-}
-
 func contains(have, want map[string]string) bool {
 	for key, value := range want {
 		if have[key] != value {
@@ -186,13 +181,4 @@ func contains(have, want map[string]string) bool {
 		}
 	}
 	return true
-}
-
-func merged(base, over map[string]string) map[string]string {
-	all := maps.Clone(base)
-	if all == nil {
-		all = make(map[string]string, len(over))
-	}
-	maps.Copy(all, over)
-	return all
 }
