@@ -32,7 +32,8 @@ type RecoveryPlanStatus struct {
 	//
 	// +optional
 	Active *ActiveStatus `json:"active,omitempty"`
-	// Compromise is set while the plan is marked as compromised. It is a copy: runs decide by the ClusterRecord.
+	// Compromise is set while the plan is marked as compromised. It is a copy from the ClusterRecord, and stays if that
+	// loses the mark.
 	//
 	// +optional
 	Compromise *Compromise `json:"compromise,omitempty"`

@@ -56,7 +56,8 @@ func rebuildCompromised(
 		plan.Name, plan.CompromisedSince().UTC().Format(time.RFC3339), plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit)
 	if plan.CompromisedSince().Before(&since) {
 		say(t.Err, "warning: the plan keeps its earlier time. If that was too early, "+
-			"a cluster administrator can change spec.compromise.since: kubectl edit clusterrecord %s -n %s", plan.Spec.Cluster.Name, plan.Namespace)
+			"a cluster administrator can change spec.compromise.since: kubectl edit clusterrecord %s -n %s. Then repeat this command",
+			plan.Spec.Cluster.Name, plan.Namespace)
 	}
 	if others, _ := request.SameRepository(ctx, c, plan); len(others) > 0 { // it is only a hint
 		say(t.Err, "warning: these plans still trust the same repository: %s", recovery.Some(others))

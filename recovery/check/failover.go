@@ -39,7 +39,8 @@ func bothClusters(ctx context.Context, s *Subject) []Finding {
 		func() error { return errorOf(standbyCreatable(ctx, s)) },
 		func() error { return errorOf(lossOfOld(ctx, old)) },
 	)
-	s.Loss, s.Notes, s.Warnings = old.Loss, slices.Concat(s.Notes, old.Notes, names), names
+	s.Loss, s.Notes = old.Loss, slices.Concat(s.Notes, old.Notes, names)
+	s.Warnings = append(s.Warnings, names...)
 	return failure(err)
 }
 

@@ -183,15 +183,21 @@ func recordKnowsTheStore(ctx context.Context, s *Subject) []Finding {
 	if err != nil {
 		return failure(err)
 	}
+	formerName := plan.Cluster.OriginalName()
+	if plan.Cluster.NameInGit != "" {
+		if others, _ := s.SharingPlans(ctx, scope.Namespace, q.Plan.Name, formerName); len(others) > 0 {
+			formerName = plan.Cluster.Name // the cluster is a copy of another plan's
+		}
+	}
 	ctx, cancel := context.WithTimeout(ctx, storeLook)
 	defer cancel()
 	// Other checks report a store that fails.
-	if earlier, _ := s.Renderer.Points.OnlyOfNamesake(ctx, q.ID, scope.Namespace, plan.Cluster.OriginalName()); !earlier {
+	if earlier, _ := s.Renderer.Points.OnlyOfNamesake(ctx, q.ID, scope.Namespace, formerName); !earlier {
 		return nil
 	}
 	message := fmt.Sprintf("ClusterRecord %s is newer than the recovery points and kept Secrets of that name, so they are not used; "+
 		"if they are yours, run refloat cluster restore %s -n %s", plan.Cluster.Name, q.Plan.Name, q.Plan.Namespace)
-	deletes := s.previousExists() && intent.Graceful()
+	deletes := s.previousExists() && intent.Graceful() && intent.Deletes()
 	hasState := plan.Data != nil || len(plan.KeptSecrets) > 0 || plan.Cluster.CA == v1beta1.CAKeep
 	overridden := s.run != nil && s.run.Spec.Ignores(v1beta1.OverrideUnrecoverable)
 	if (deletes || hasState && intent.Automated()) && !overridden {

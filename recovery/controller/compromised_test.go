@@ -470,7 +470,11 @@ func TestMarkOutlivesAllRecords(t *testing.T) {
 			since := w.planNow().CompromisedSince()
 			w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
 			w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+			points := w.stored("point-*/*")
 			damage(w)
+			if w.must(w.r.Points.Prune(t.Context(), point.Retention{})); len(w.stored("point-*/*")) != len(points) {
+				t.Error("points of the marked plan were deleted")
+			}
 			run := w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil))
 			if run.Status.Pinned.Commit != w.good || !since.Equal(w.planNow().CompromisedSince()) {
 				t.Errorf("the run used commit %s, and the mark is %+v", run.Status.Pinned.Commit, w.planNow().Status.Compromise)
@@ -479,5 +483,17 @@ func TestMarkOutlivesAllRecords(t *testing.T) {
 				t.Error("a user cannot remove the mark")
 			}
 		})
+	}
+}
+
+func TestMarkThatWasTooEarlyIsCorrected(t *testing.T) {
+	w, _ := attacked(t, nil)
+	later := metav1.NewTime(w.planNow().CompromisedSince().Add(time.Hour))
+	w.must(w.r.ChangeClusterRecord(t.Context(), namespace, "dev-2", func(record *v1beta1.ClusterRecordSpec) error {
+		record.Compromise.Since = later
+		return nil
+	}))
+	if w.mark(later); !later.Equal(w.planNow().CompromisedSince()) {
+		t.Errorf("the mark is %+v", w.planNow().Status.Compromise)
 	}
 }

@@ -158,6 +158,14 @@ func TestDeletedRecordStopsOtherDeletions(t *testing.T) {
 	}
 }
 
+func TestCopyOfAnotherClusterHasLostNothing(t *testing.T) {
+	w := keptAndDown(t)
+	w.secondPlan("copy", func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name, s.Cluster.NameInGit = "copy", "dev" })
+	if v := w.checked("copy"); strings.Contains(fmt.Sprint(v.Findings), "cluster restore") {
+		t.Errorf("refloat check says %v", v.Findings)
+	}
+}
+
 func TestRestoreAfterADrillThatStoredNothing(t *testing.T) {
 	w := keptAndDown(t)
 	w.deleteRecords()

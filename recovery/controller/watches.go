@@ -118,7 +118,8 @@ func awaitedBy(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		_, isRecord := o.(*v1beta1.ClusterRecord)
 		return runsAmong(ctx, cached, o.GetNamespace(), queue.Finalizing(), func(run *v1beta1.RecoveryRun) bool {
-			return !isRecord || o.GetName() == access.ClusterOf(ctx, cached, run.Namespace)(run.Spec.PlanRef.Name)
+			cluster := access.ClusterOf(ctx, cached, run.Namespace)(run.Spec.PlanRef.Name) // empty if the plan has left this shard
+			return !isRecord || cluster == o.GetName() || cluster == ""
 		})
 	}
 }

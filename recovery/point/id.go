@@ -39,11 +39,11 @@ func digest(s string) string {
 }
 
 // OnlyOfNamesake reports whether a cluster has no points, but another one of its namespace has, with the same name or with
-// the name that the cluster has in Git. It reads no file.
-func (l *Library) OnlyOfNamesake(ctx context.Context, id ID, namespace, nameInGit string) (bool, error) {
+// a former name of the cluster. It reads no file.
+func (l *Library) OnlyOfNamesake(ctx context.Context, id ID, namespace, formerName string) (bool, error) {
 	names, err := l.files.List(ctx, pointPrefix+id.namesakes())
 	if err == nil && len(names) == 0 {
-		names, err = l.files.List(ctx, pointPrefix+folderOf(path.Join(namespace, nameInGit)))
+		names, err = l.files.List(ctx, pointPrefix+folderOf(path.Join(namespace, formerName)))
 	}
 	own := slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, pointPrefix+id.inNames()) })
 	return len(names) > 0 && !own, err

@@ -198,10 +198,21 @@ func (k Keeper) Prune(ctx context.Context, r Retention) error {
 		return fmt.Errorf("list the plans: %w", err)
 	}
 	namespaces := map[string]bool{} // the controller may have no rights in others
-	for i := range plans.Items {
-		namespaces[plans.Items[i].Namespace] = true
+	marked := map[types.NamespacedName]bool{}
+	for _, plan := range plans.Items {
+		namespaces[plan.Namespace] = true
+		marked[client.ObjectKeyFromObject(&plan)] = plan.Status.Compromise != nil
+	}
+	entries, err := k.Points.list(ctx, pointPrefix)
+	if err != nil {
+		return err
 	}
 	r.Exempt = map[ID]bool{}
+	for _, e := range entries {
+		if marked[e.plan] { // its record may have lost the mark
+			r.Exempt[e.ID] = true
+		}
+	}
 	for namespace := range namespaces {
 		page := &v1beta1.ClusterRecordList{}
 		err := k.Pages(ctx, namespace, page, func() {

@@ -38,9 +38,9 @@ func pruned(t *testing.T, l *Library) (points, files int) {
 		must(t, l.Prune(t.Context(), Retention{Count: 1}, start.Add(100*day)))
 	}
 	entries, err := l.List(t.Context(), shopID)
-	names, failed := l.files.List(t.Context(), "")
+	blobs, failed := l.files.List(t.Context(), l.key.blobPrefix())
 	must(t, errors.Join(err, failed))
-	return len(entries), len(names)
+	return len(entries), len(entries) + len(blobs)
 }
 
 func TestRealServers(t *testing.T) {
@@ -82,7 +82,7 @@ func (b lockedBucket) retain(days uint) {
 }
 
 func (b lockedBucket) versions() (all []minio.ObjectInfo) {
-	for o := range b.client.ListObjectsIter(b.Context(), b.name, minio.ListObjectsOptions{WithVersions: true}) {
+	for o := range b.client.ListObjectsIter(b.Context(), b.name, minio.ListObjectsOptions{WithVersions: true, Recursive: true}) {
 		must(b.T, o.Err)
 		all = append(all, o)
 	}

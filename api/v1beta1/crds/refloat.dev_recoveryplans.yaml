@@ -1784,8 +1784,9 @@ spec:
                     type: object
                 type: object
               compromise:
-                description: 'Compromise is set while the plan is marked as compromised.
-                  It is a copy: runs decide by the ClusterRecord.'
+                description: |-
+                  Compromise is set while the plan is marked as compromised. It is a copy from the ClusterRecord, and stays if that
+                  loses the mark.
                 properties:
                   replacement:
                     description: Replacement is the name of the new cluster. The compromised

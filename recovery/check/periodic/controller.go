@@ -124,12 +124,13 @@ func (r *Reconciler) debounced() handler.EventHandler {
 
 // primariesOf maps a plan to those for which its cluster is active. Their status has its name, which may be new.
 func (r *Reconciler) primariesOf(ctx context.Context, o client.Object) (requests []reconcile.Request) {
-	primaries := &v1beta1.RecoveryPlanList{}
-	if standby, ok := o.(*v1beta1.RecoveryPlan); ok { // after an error, their next check finds the name
-		_ = r.Client.List(ctx, primaries, client.InNamespace(standby.Namespace), queue.PlansServedBy(standby.Spec.Cluster.Name))
-	}
-	for i := range primaries.Items {
-		requests = append(requests, reconcile.Request{NamespacedName: planOf(&primaries.Items[i])})
+	standby, linked := o.(*v1beta1.RecoveryPlan), &v1beta1.RecoveryPlanList{}
+	// After an error, their next check finds the name.
+	_ = r.news.plans.List(ctx, linked, client.InNamespace(standby.Namespace), queue.PlansLinked(), client.UnsafeDisableDeepCopy)
+	for _, plan := range linked.Items {
+		if active := plan.Status.Active; active != nil && active.Cluster == standby.Spec.Cluster.Name {
+			requests = append(requests, reconcile.Request{NamespacedName: planOf(&plan)})
+		}
 	}
 	return requests
 }
