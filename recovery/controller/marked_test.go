@@ -34,6 +34,21 @@ func TestCancelledTeardownGivesNothingBack(t *testing.T) {
 	}
 }
 
+func TestMarkThatTheRecordLostStopsAStartedRun(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.stopIn(w.start("run", v1beta1.OperationTeardown, nil), v1beta1.PhaseTeardown)
+	w.mark(metav1.NewTime(w.clock.Now()))
+	w.must(w.r.ChangeClusterRecord(t.Context(), namespace, "dev", func(record *v1beta1.ClusterRecordSpec) error {
+		record.Compromise = nil
+		return nil
+	}))
+	w.failsWith("run", v1beta1.ReasonCancelled, "plan plan was marked as compromised")
+	if len(w.deletes) > 0 {
+		t.Errorf("the run deleted the evidence: %v", w.deletes)
+	}
+}
+
 func TestMarkKeepsAVerifiedClusterFromItsHub(t *testing.T) {
 	w := newStoring(t, withHub)
 	w.stopIn(w.start("run", v1beta1.OperationRebuild, nil), v1beta1.PhaseRegister)

@@ -142,7 +142,7 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 
 // marked returns a plan of the run that was marked as compromised after the start. The plan of a failover's old
 // cluster counts while that cluster can still be kept, and if the standby trusts the same repository. Before a
-// deletion and at the end, which has no phase, it reads the record. Otherwise it does so only if the cached plan has a mark.
+// deletion and at the end, which has no phase, it asks the API server. Otherwise it does so only if the cached plan has a mark.
 func (r *Observer) marked(ctx context.Context, run *v1beta1.RecoveryRun, phase v1beta1.Phase) (string, error) {
 	sides := []recovery.Side{recovery.IncomingSide(run)}
 	p, from := run.Status.Previous, recovery.OutgoingPlan(run)
@@ -164,7 +164,12 @@ func (r *Observer) marked(ctx context.Context, run *v1beta1.RecoveryRun, phase v
 		if err != nil {
 			return "", err
 		}
-		if recovery.MarkedLater(record.Compromise, side.CompromisedSince) {
+		// The record can have lost the mark, and the cache can still have one that a user has removed.
+		if plan, err = r.PlanNamed(ctx, run.Namespace, side.Plan); err != nil {
+			return "", err
+		}
+		inPlan := plan != nil && recovery.MarkedLater(plan.Status.Compromise, side.CompromisedSince)
+		if inPlan || recovery.MarkedLater(record.Compromise, side.CompromisedSince) {
 			return side.Plan, nil
 		}
 	}
