@@ -61,9 +61,10 @@ func (q query) objectOf(item runtime.Object) *proof.Object {
 	return nil
 }
 
-// listPage is the number of objects per page. The limit also avoids a delay: after its start, an
-// API server answers a list without a limit with 429 until its cache is filled (KEP-4568).
-const listPage = 500
+// listPage is the number of objects per page. It is small, because many kinds are decoded at once, with status and
+// managedFields. The limit also avoids a delay: after its start, an API server answers a list without a limit with 429
+// until its cache is filled (KEP-4568).
+const listPage = 100
 
 // errNotServed replaces a 404 for a list. The objects may exist in another version, so it is no proof of their absence.
 var errNotServed = errors.New("the API server does not serve this version; if a provider was upgraded, restart Refloat")

@@ -2,6 +2,7 @@ package capi
 
 import (
 	"context"
+	"fmt"
 	"sync/atomic"
 	"time"
 
@@ -26,10 +27,11 @@ type SharedReads struct {
 	ticks atomic.Uint64
 }
 
-// turnKey keeps a caller that lists from waiting behind one that catches up.
+// turnKey keeps a caller that lists from waiting behind one that catches up, or behind a request that hangs.
 type turnKey struct {
 	query
 	catchesUp bool
+	attempt   int
 }
 
 type sharedRead struct {
@@ -100,13 +102,10 @@ func (c *Catalog) metadataOfKind(ctx context.Context, gvk schema.GroupVersionKin
 
 // listShared answers a query, possibly with the request of another caller. The objects must not be changed.
 func (c *Catalog) listShared(ctx context.Context, lister client.Reader, q query) ([]*proof.Object, error) {
-	alone := func() ([]*proof.Object, error) {
-		all, err := q.list(ctx, lister)
-		return all.objects, err
-	}
 	s := c.shared
 	if s == nil {
-		return alone()
+		all, err := q.list(ctx, lister)
+		return all.objects, err
 	}
 	called := s.ticks.Add(1)
 	since, _ := ctx.Value(advisoryKey{}).(time.Time)
@@ -117,12 +116,10 @@ func (c *Catalog) listShared(ctx context.Context, lister client.Reader, q query)
 	if serves(last) {
 		return last.objects, nil
 	}
-	turn := turnKey{q, c.worthCatchingUp(ctx, last)}
-	bounded, cancel := withSharedWaitTimeout(ctx)
-	defer cancel()
-	unlock, err := s.turns.Lock(bounded, turn)
+	turn := turnKey{query: q, catchesUp: c.worthCatchingUp(ctx, last)}
+	unlock, err := s.awaitTurn(ctx, &turn)
 	if err != nil {
-		return alone()
+		return nil, fmt.Errorf("wait for the list of %s: %w", q.kind.Kind, err)
 	}
 	defer unlock()
 	if last, _ = s.last.Get(q); serves(last) {
@@ -138,6 +135,21 @@ func (c *Catalog) listShared(ctx context.Context, lister client.Reader, q query)
 	}
 	s.last.Add(q, next)
 	return next.objects, nil
+}
+
+// awaitTurn waits until no other caller has a turn. If that takes too long, it changes turn to the next attempt. A
+// list is slow when the API server is overloaded, so the callers that give up must not each send their own.
+func (s *SharedReads) awaitTurn(ctx context.Context, turn *turnKey) (unlock func(), err error) {
+	for {
+		bounded, cancel := withSharedWaitTimeout(ctx)
+		unlock, err = s.turns.Lock(bounded, *turn)
+		cancel()
+		if err == nil || ctx.Err() != nil {
+			return unlock, err
+		}
+		turn.catchesUp = false
+		turn.attempt++
+	}
 }
 
 // readAgain catches up with an earlier read. If that is empty or too old, or if anything goes wrong, it lists the objects.

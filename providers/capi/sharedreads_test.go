@@ -226,6 +226,32 @@ func TestCallerKeepsTimeForItsOwnRequest(t *testing.T) {
 	}
 }
 
+// TestSlowListIsNotRepeatedByEachCaller is the start of a large night: all runs want a list that takes longer than they wait.
+func TestSlowListIsNotRepeatedByEachCaller(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}}
+		var requests atomic.Int64
+		server := &scripted{state: func(int64) (int, int) {
+			requests.Add(1)
+			pass(sharedWaitTimeout * 3 / 2)
+			return 10, 1
+		}}
+		var callers sync.WaitGroup
+		for range 20 {
+			callers.Go(func() {
+				if got, err := c.Catalog().listShared(t.Context(), server, query{}); err != nil || len(got) != 1 {
+					t.Errorf("got %d objects and %v", len(got), err)
+				}
+			})
+			synctest.Wait()
+		}
+		callers.Wait()
+		if requests.Load() > 3 {
+			t.Errorf("20 callers sent %d requests, want one for each time that they gave up, and the first", requests.Load())
+		}
+	})
+}
+
 // TestChangesKeepNamespacesApart has a list of all namespaces, in which two objects have the same name.
 func TestChangesKeepNamespacesApart(t *testing.T) {
 	in := func(namespace string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: namespace, Name: "dev"} }
