@@ -1,6 +1,6 @@
 package status
 
-import "slices"
+import "github.com/refloat-dev/refloat/internal/text"
 
 // Role is what a cluster does in a failover pair.
 type Role string
@@ -52,7 +52,7 @@ func (x *index) role(c *Cluster) (Role, []string) {
 	if len(p.partners) == 0 {
 		return "", nil
 	}
-	partners := slices.Compact(slices.Sorted(slices.Values(p.partners)))
+	partners := text.Distinct(p.partners)
 	switch {
 	case !p.standsIn && (c.ActivePlan != "" || !p.primary):
 		return Standby, partners

@@ -37,17 +37,17 @@ type store struct {
 // read returns the content of an object. It returns an error if the type is different or the size
 // exceeds limit.
 func (s *store) read(kind plumbing.ObjectType, hash plumbing.Hash, limit int64) ([]byte, error) {
+	size, err := s.sizeOf(hash)
+	if err != nil {
+		return nil, err
+	}
+	if size > limit {
+		return nil, fmt.Errorf("%d bytes, more than %d: %w", size, limit, ErrLimit)
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var content []byte
-	err := recovered(func() error {
-		size, err := s.size(hash)
-		if err != nil {
-			return err
-		}
-		if size > limit {
-			return fmt.Errorf("%d bytes, more than %d: %w", size, limit, ErrLimit)
-		}
+	err = recovered(func() error {
 		o, err := s.object(hash)
 		if err != nil {
 			return err

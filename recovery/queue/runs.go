@@ -11,7 +11,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Fields by which runs can be selected.
@@ -94,7 +93,7 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 // fieldStage is only in caches.
 const fieldStage = "stage"
 
-// UnderWay selects the runs of a cache that are in a phase. They are few, however long the queue is.
+// UnderWay selects the runs of a cache that have started and not finished. They are few, however long the queue is.
 func UnderWay() client.ListOption { return client.MatchingFields{fieldStage: "underWay"} }
 
 // Finalizing selects the runs of a cache that are finished and still have a finalizer.
@@ -102,7 +101,7 @@ func Finalizing() client.ListOption { return client.MatchingFields{fieldStage: "
 
 func stage(run *v1beta1.RecoveryRun) string {
 	switch finished := run.Status.FinishedAt != nil; {
-	case !finished && recovery.Current(run) != nil:
+	case !finished && run.Status.StartedAt != nil:
 		return "underWay"
 	case finished && HasWork(run):
 		return "finalizing"

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery"
@@ -150,7 +150,7 @@ func (a *Access) SecretsOfPlan(ctx context.Context, scope recovery.Scope) (secre
 	if err != nil {
 		return nil, fmt.Errorf("read the plan: %w", err)
 	}
-	for _, name := range slices.Compact(slices.Sorted(slices.Values(secretRefs(spec)))) {
+	for _, name := range text.Distinct(secretRefs(spec)) {
 		found := &corev1.Secret{}
 		if err := a.Reader.Get(ctx, client.ObjectKey{Namespace: scope.Namespace, Name: name}, found); apierrors.IsNotFound(err) {
 			continue

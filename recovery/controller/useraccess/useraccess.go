@@ -22,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/internal/forwarder"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -48,7 +49,7 @@ func granted(plan *v1beta1.RecoveryPlan, user string, groups []string) ([]capi.G
 	case len(grants) == 0:
 		return nil, fmt.Errorf("user %s is in none of the groups that plan %s gives access to (%s). "+
 			"Add one of your groups to spec.access. List them: kubectl auth whoami",
-			user, plan.Name, strings.Join(slices.Compact(slices.Sorted(slices.Values(named))), ", "))
+			user, plan.Name, strings.Join(text.Distinct(named), ", "))
 	}
 	return grants, nil
 }
