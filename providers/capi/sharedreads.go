@@ -69,7 +69,7 @@ func notAdvisory(ctx context.Context) context.Context {
 }
 
 const (
-	// sharedWaitTimeout is how long a caller waits for the request of another, or for a watch. Their connection may hang.
+	// sharedWaitTimeout is how long a caller waits for each request of another, or for a watch. Their connection may hang.
 	sharedWaitTimeout = 10 * time.Second
 	// longList is the number of objects from which a list costs more than the requests for its changes.
 	longList = 50
@@ -86,7 +86,7 @@ func (c *Catalog) worthCatchingUp(ctx context.Context, last sharedRead) bool {
 	return len(last.objects) >= slowList || lowPriority && len(last.objects) >= longList
 }
 
-// withSharedWaitTimeout limits a wait, so that most of the time of ctx is left for a list of the caller's own.
+// withSharedWaitTimeout limits a wait to a quarter of the time that ctx has left, so that another request can follow.
 func withSharedWaitTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
 	wait := sharedWaitTimeout
 	if deadline, bounded := ctx.Deadline(); bounded {
@@ -113,16 +113,23 @@ func (c *Catalog) listShared(ctx context.Context, lister client.Reader, q query)
 		return r.tick > called || !since.IsZero() && r.at.After(since) && c.clock.Since(r.at).Abs() < adviceLasts
 	}
 	last, _ := s.last.Get(q)
-	if serves(last) {
-		return last.objects, nil
-	}
 	turn := turnKey{query: q, catchesUp: c.worthCatchingUp(ctx, last)}
-	unlock, err := s.awaitTurn(ctx, &turn)
-	if err != nil {
-		return nil, fmt.Errorf("wait for the list of %s: %w", q.kind.Kind, err)
+	for !serves(last) {
+		bounded, cancel := withSharedWaitTimeout(ctx)
+		unlock, err := s.turns.Lock(bounded, turn)
+		cancel()
+		last, _ = s.last.Get(q)
+		if err == nil {
+			defer unlock()
+			break
+		}
+		if ctx.Err() != nil {
+			return nil, fmt.Errorf("wait for the list of %s: %w", q.kind.Kind, err)
+		}
+		// A list is slow when the API server is overloaded, so the callers that give up share the next request, too.
+		turn = turnKey{query: q, attempt: turn.attempt + 1}
 	}
-	defer unlock()
-	if last, _ = s.last.Get(q); serves(last) {
+	if serves(last) {
 		return last.objects, nil
 	}
 	if !turn.catchesUp {
@@ -135,21 +142,6 @@ func (c *Catalog) listShared(ctx context.Context, lister client.Reader, q query)
 	}
 	s.last.Add(q, next)
 	return next.objects, nil
-}
-
-// awaitTurn waits until no other caller has a turn. If that takes too long, it changes turn to the next attempt. A
-// list is slow when the API server is overloaded, so the callers that give up must not each send their own.
-func (s *SharedReads) awaitTurn(ctx context.Context, turn *turnKey) (unlock func(), err error) {
-	for {
-		bounded, cancel := withSharedWaitTimeout(ctx)
-		unlock, err = s.turns.Lock(bounded, *turn)
-		cancel()
-		if err == nil || ctx.Err() != nil {
-			return unlock, err
-		}
-		turn.catchesUp = false
-		turn.attempt++
-	}
 }
 
 // readAgain catches up with an earlier read. If that is empty or too old, or if anything goes wrong, it lists the objects.

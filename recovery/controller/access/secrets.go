@@ -99,12 +99,12 @@ func (a *Access) SigningKey(ctx context.Context, scope recovery.Scope) (*attesta
 	if err != nil {
 		return nil, err
 	}
-	text, ok := s.Data[SigningKeyField]
+	encoded, ok := s.Data[SigningKeyField]
 	if !ok {
 		return nil, recovery.Faultf(v1beta1.ReasonSecretUnusable,
 			"Secret %s/%s (%s) has no key %s", scope.Namespace, s.Name, field, SigningKeyField)
 	}
-	key, err := attestation.ParseSigningKey(text)
+	key, err := attestation.ParseSigningKey(encoded)
 	if err != nil {
 		return nil, recovery.Faultf(v1beta1.ReasonSecretUnusable,
 			"Secret %s/%s (%s) has an invalid %s: %v", scope.Namespace, s.Name, field, SigningKeyField, err)
