@@ -232,15 +232,16 @@ func TestSlowListIsNotRepeatedByEachCaller(t *testing.T) {
 		c := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}}
 		var requests atomic.Int64
 		server := &scripted{state: func(int64) (int, int) {
-			requests.Add(1)
-			pass(sharedWaitTimeout * 3 / 2)
-			return 10, 1
+			defer pass(sharedWaitTimeout * 3 / 2)
+			return int(requests.Add(1)), 1
 		}}
 		var callers sync.WaitGroup
-		for range 20 {
+		for caller := range 20 {
 			callers.Go(func() {
 				if got, err := c.Catalog().listShared(t.Context(), server, query{}); err != nil || len(got) != 1 {
 					t.Errorf("got %d objects and %v", len(got), err)
+				} else if caller > 0 && got[0].ResourceVersion == "1" {
+					t.Errorf("caller %d got the list that was requested before its call", caller)
 				}
 			})
 			synctest.Wait()
