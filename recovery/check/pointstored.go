@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
@@ -30,7 +31,11 @@ func pointStored(ctx context.Context, s *Subject) []Finding {
 	if scope.FailsOver() { // the manifests are those of the other cluster
 		scope, m = scope.Outgoing(), nil
 	}
-	if err := s.ensurePoint(bounded, scope, m); err != nil {
+	err := s.ensurePoint(bounded, scope, m)
+	if _, ok := errors.AsType[access.RecordError](err); ok {
+		return failure(err) // the preflight tries again
+	}
+	if err != nil {
 		others := slices.DeleteFunc(slices.Clone(s.Blockers), aboutPoint)
 		s.Blockers = slices.Insert(others[:min(len(others), maxBlockers-1)], 0, v1beta1.Finding{
 			Check: checkRecoveryPoint, Severity: v1beta1.SeverityBlocker,

@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"os"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -292,4 +294,23 @@ func TestRestoredRecordListsTheCopies(t *testing.T) {
 	w.must(w.restore(w.newestPoint()))
 	w.must(errors.Join(os.RemoveAll(w.dir), os.Mkdir(w.dir, 0o700)))
 	w.failsWith(w.start("morning", v1beta1.OperationRebuild, nil), v1beta1.ReasonSecretsNotKept, "has lost its copy of Secret shop/state")
+}
+
+// TestFailedWriteOfTheRecordIsNoBlocker fails the write that gives a cluster its identity for its first point.
+func TestFailedWriteOfTheRecordIsNoBlocker(t *testing.T) {
+	w := newStoring(t, nil)
+	w.existing()
+	var failed atomic.Bool
+	failOnce := func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.UpdateOption) error {
+		if record, ok := o.(*v1beta1.ClusterRecord); ok && record.Spec.StoreID != "" && !failed.Swap(true) {
+			return io.ErrUnexpectedEOF
+		}
+		return c.Update(ctx, o, opts...)
+	}
+	w.store.Store = interceptor.NewClient(w.store.Store, interceptor.Funcs{Update: failOnce})
+	w.replace()
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+	if !failed.Load() {
+		t.Error("no write failed")
+	}
 }

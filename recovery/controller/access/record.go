@@ -15,6 +15,11 @@ import (
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
+// RecordError is a failed request for what Refloat remembers of a cluster. It says nothing about the store or the manifests.
+type RecordError struct{ error }
+
+func (e RecordError) Unwrap() error { return e.error }
+
 // ClusterRecord reads the record of a cluster without a cache. It is empty if there is none yet.
 func (a *Access) ClusterRecord(ctx context.Context, namespace, cluster string) (v1beta1.ClusterRecordSpec, error) {
 	record, err := a.ReadClusterRecord(ctx, namespace, cluster)
@@ -74,7 +79,7 @@ func (a *Access) CreatorOf(ctx context.Context, run *v1beta1.RecoveryRun, system
 func (a *Access) ReadClusterRecord(ctx context.Context, namespace, cluster string) (*v1beta1.ClusterRecord, error) {
 	record := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster}}
 	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(record), record); client.IgnoreNotFound(err) != nil {
-		return record, fmt.Errorf("read ClusterRecord %s/%s: %w", namespace, cluster, err)
+		return record, RecordError{fmt.Errorf("read ClusterRecord %s/%s: %w", namespace, cluster, err)}
 	}
 	return record, nil
 }
@@ -112,7 +117,7 @@ func (a *Access) save(ctx context.Context, kind string, o client.Object) (err er
 		err = a.Client.Update(ctx, o)
 	}
 	if err != nil {
-		return fmt.Errorf("write %s %s: %w", kind, client.ObjectKeyFromObject(o), err)
+		return RecordError{fmt.Errorf("write %s %s: %w", kind, client.ObjectKeyFromObject(o), err)}
 	}
 	return nil
 }
