@@ -17,10 +17,11 @@ type RecoveryPlanStatus struct {
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty" patchStrategy:"merge" patchMergeKey:"type"`
 	// LastRuns starts with the run that finished last. If that one does not prove the plan, the last one that does follows.
+	// Between them is the last drill, if it failed.
 	//
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=2
+	// +kubebuilder:validation:MaxItems=3
 	LastRuns []LastRun `json:"lastRuns,omitempty"`
 	// Points are the newest recovery points in the store, the newest first. Runs can also use older ones.
 	//
@@ -55,6 +56,16 @@ func (s *RecoveryPlanStatus) LastRun() *LastRun {
 func (s *RecoveryPlanStatus) LastProof() *LastRun {
 	for i := range s.LastRuns {
 		if s.LastRuns[i].Proves {
+			return &s.LastRuns[i]
+		}
+	}
+	return nil
+}
+
+// LastTest returns the last run that proves the plan, or a later drill that failed; nil if there was neither.
+func (s *RecoveryPlanStatus) LastTest() *LastRun {
+	for i, run := range s.LastRuns {
+		if run.Proves || run.Operation == OperationDrill {
 			return &s.LastRuns[i]
 		}
 	}

@@ -133,6 +133,7 @@ func list() []line {
 		{name: "KubernetesVersion", do: versionOffered, in: commits, needs: rendered | management},
 		{name: "Expiry", do: nothingExpires, in: commits},
 		{name: "LastDrill", do: commitCameUp, in: commits},
+		{name: "LastDrill", do: recordKnowsLastTest, in: commits},
 
 		{do: dataRestorable, in: replacements},
 		{name: "Data", do: dataProtected, in: plans, needs: rendered | management},

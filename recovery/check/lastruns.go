@@ -9,6 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 
@@ -36,9 +37,35 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 	return append(found, blocker(message, "fix it, or test it again with refloat drill")...)
 }
 
+// recordKnowsLastTest blocks if no record has the last rebuild or drill in the status of the plan. The record is then
+// older than the plan, and can lack a commit that failed or a Secret that must be kept.
+func recordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
+	last := s.plan.Status.LastTest()
+	if last == nil || !s.previousExists() {
+		return nil
+	}
+	own, err := s.record(ctx)
+	if err != nil || own.Incarnation.Run == last.Name || consent.Remembers(own, last.Name) {
+		return failure(err)
+	}
+	// The plan may have named another cluster at that time.
+	elsewhere, page := false, &v1beta1.ClusterRecordList{}
+	err = s.Pages(ctx, s.plan.Namespace, page, func() {
+		for _, other := range page.Items {
+			elsewhere = elsewhere || consent.Remembers(other.Spec, last.Name)
+		}
+	})
+	if err != nil || elsewhere {
+		return failure(err)
+	}
+	message := fmt.Sprintf("ClusterRecord %s lacks run %s, so it was deleted, edited or restored from an older backup",
+		s.plan.Spec.Cluster.Name, last.Name)
+	return blocker(message, "bring the newer record back, or test the plan again with refloat drill")
+}
+
 // drilledLately warns if the last rebuild or drill that succeeded is older than the plan allows.
 func drilledLately(plan *v1beta1.RecoveryPlan, now time.Time) []Finding {
-	maxAge, last := plan.Spec.Check.MaxDrillAge, plan.Status.LastProof()
+	maxAge, last := plan.Spec.Check.MaxDrillAge, consent.LastProof(plan)
 	switch {
 	case maxAge == nil || maxAge.Duration <= 0:
 		return nil

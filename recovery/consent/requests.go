@@ -56,9 +56,9 @@ func another(record v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) bool {
 	return known && uid != digest(string(run.UID))
 }
 
-// Remembers reports whether the record has the name of the run.
-func Remembers(record v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) bool {
-	_, known := requestNamed(record.Requests, run.Name)
+// Remembers reports whether the record has the name of a run.
+func Remembers(record v1beta1.ClusterRecordSpec, run string) bool {
+	_, known := requestNamed(record.Requests, run)
 	return known
 }
 

@@ -40,7 +40,7 @@ func OfPlans(from, to *v1beta1.RecoveryPlan, operation v1beta1.Operation, gracef
 	s := Statement{
 		Cluster:    from.Spec.Cluster.Name,
 		Fate:       recovery.Deleted,
-		Proof:      lastProof(to),
+		Proof:      LastProof(to),
 		LastBackup: graceful && from.Spec.Data != nil,
 	}
 	if operation != v1beta1.OperationTeardown {
@@ -56,8 +56,9 @@ func OfPlans(from, to *v1beta1.RecoveryPlan, operation v1beta1.Operation, gracef
 	return s
 }
 
-// lastProof also asks the recovery points, because a plan that was renamed or restored has had no run.
-func lastProof(plan *v1beta1.RecoveryPlan) *v1beta1.LastRun {
+// LastProof returns the last run that proves a plan; nil if there was none. It also asks the recovery points,
+// because a plan that was renamed or restored has had no run.
+func LastProof(plan *v1beta1.RecoveryPlan) *v1beta1.LastRun {
 	if proof := plan.Status.LastProof(); proof != nil {
 		return proof
 	}

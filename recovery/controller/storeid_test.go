@@ -24,6 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 func (w *world) storeID(cluster string) point.ID {
@@ -313,4 +314,25 @@ func TestFailedWriteOfTheRecordIsNoBlocker(t *testing.T) {
 	if !failed.Load() {
 		t.Error("no write failed")
 	}
+}
+
+// TestOlderRecordStopsADeletion restores the record from before a drill that failed.
+func TestOlderRecordStopsADeletion(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	records := &access.Access{Reader: w.store.Store, Client: w.store.Store}
+	backup, err := records.ClusterRecord(t.Context(), namespace, "dev")
+	w.must(err)
+	w.engine.verdict = &report.Verification{Rendered: w.engine.objects, Matched: w.engine.objects - 1, Missing: 1}
+	w.failsWith(w.start("failed", v1beta1.OperationDrill, nil), v1beta1.ReasonNotMatching)
+	w.engine.verdict = nil
+	w.must(records.ChangeClusterRecord(t.Context(), namespace, "dev", func(spec *v1beta1.ClusterRecordSpec) error {
+		*spec = backup
+		return nil
+	}))
+	for range 2 { // a refused run must not end the refusal
+		w.refusedBoth("plan", v1beta1.OperationTeardown, v1beta1.ReasonUnrecoverable, "ClusterRecord dev lacks run failed")
+	}
+	w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
 }

@@ -88,7 +88,7 @@ func accept(o recovery.Observation) *recovery.Decision {
 	if fault := consent.Repeated(o); fault != nil {
 		return new(recovery.Failed(o, fault))
 	}
-	if o.Plan != nil && !consent.Remembers(o.Record, o.Run) {
+	if o.Plan != nil && !consent.Remembers(o.Record, o.Run.Name) {
 		return &recovery.Decision{Action: recovery.RememberRequest}
 	}
 	// The name is stored first, so that the run stays refused if a tool creates it again.

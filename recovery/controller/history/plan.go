@@ -91,13 +91,15 @@ func summaryOf(run *v1beta1.RecoveryRun) v1beta1.LastRun {
 	return last
 }
 
-// insertRun adds a result to status.lastRuns at an index. Only the first run and the first proof stay.
+// insertRun adds a result to status.lastRuns at an index. Only the first run, test and proof stay.
 func insertRun(status *v1beta1.RecoveryPlanStatus, index int, result v1beta1.LastRun) {
 	status.LastRuns = slices.Insert(status.LastRuns, index, result)
-	last, proof := status.LastRun(), status.LastProof()
-	status.LastRuns = []v1beta1.LastRun{*last}
-	if proof != nil && proof != last {
-		status.LastRuns = append(status.LastRuns, *proof)
+	kept := slices.Compact([]*v1beta1.LastRun{status.LastRun(), status.LastTest(), status.LastProof()})
+	status.LastRuns = nil
+	for _, run := range kept {
+		if run != nil {
+			status.LastRuns = append(status.LastRuns, *run)
+		}
 	}
 }
 
