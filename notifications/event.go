@@ -101,7 +101,8 @@ func closing(namespace string, open v1beta1.OpenEvent) Event {
 		e.Message = fmt.Sprintf("The run that asked at %s was approved or has ended.", since)
 	case v1beta1.EventUnrecoverable:
 		e.Title = "Closed: blockers of plan " + plan
-		e.Message = fmt.Sprintf("They were found at %s. The last check found none or had no result, or the plan was deleted.", since)
+		e.Message = fmt.Sprintf("They were found at %s. "+
+			"The last check found none or had no result, the plan was deleted, or its failover policy no longer misses it.", since)
 	default:
 		e.Title = "Closed: late rebuild of plan " + plan
 		e.Message = fmt.Sprintf("The rebuild that was due at %s has ended.", since)

@@ -59,7 +59,10 @@ func Find(n *v1beta1.Notifier, o Objects, now time.Time) (events []Event, again 
 	open := openIDs(n)
 	events = slices.DeleteFunc(events, func(e Event) bool {
 		history := e.State != Open && e.Time.Before(n.CreationTimestamp.Time) && !open.Has(e.ID)
-		return history || !wants(&n.Spec, e.Type) || !selects(e.Plan)
+		// A plan that is gone has no labels, so its policy tells all notifiers of the namespace.
+		planGone := e.Type == v1beta1.EventUnrecoverable && e.Policy != ""
+		selected := planGone || selects(e.Plan)
+		return history || !wants(&n.Spec, e.Type) || !selected
 	})
 	events = append(events, test(n, now)...)
 	if slices.Contains(n.Spec.Events, v1beta1.EventWatchdog) {

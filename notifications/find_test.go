@@ -285,3 +285,17 @@ func TestEarlierOutagesAreStillEvents(t *testing.T) {
 		t.Errorf("the ends of the last day: %+v", events)
 	}
 }
+
+func TestPolicyWithoutItsPlanTellsEveryNotifier(t *testing.T) {
+	o := policy(nil)
+	o.Policies[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionClusterHealthy, Reason: v1beta1.ReasonPlanNotFound}}
+	spec := v1beta1.NotifierSpec{PlanRef: &v1beta1.PlanReference{Name: "renamed"}}
+	events, _ := find(t, spec, o, now)
+	if len(events) != 1 || events[0].Title != "Failover policy fleet/watch watches no cluster" {
+		t.Errorf("the events are %+v", events)
+	}
+	o.Policies[0].Spec.Suspend = true
+	if events, _ := find(t, spec, o, now); len(events) > 0 {
+		t.Errorf("a suspended policy has the events %+v", events)
+	}
+}

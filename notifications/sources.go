@@ -27,7 +27,22 @@ func ofPolicy(policy *v1beta1.FailoverPolicy, now time.Time) []Event {
 	for _, outage := range slices.Backward(policy.Status.Outages) {
 		events = append(events, ofResolved(policy, &outage, now)...)
 	}
-	return append(events, ofOutage(policy)...)
+	return slices.Concat(events, ofOutage(policy), ofMissingPlan(policy))
+}
+
+// ofMissingPlan says that a policy has stopped watching, for example because its plan was renamed.
+func ofMissingPlan(policy *v1beta1.FailoverPolicy) []Event {
+	c := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionClusterHealthy)
+	if c == nil || c.Reason != v1beta1.ReasonPlanNotFound || policy.Spec.Suspend {
+		return nil
+	}
+	return one(Event{
+		ID: idOf(v1beta1.EventUnrecoverable, policy.UID, c.LastTransitionTime.Unix()), Type: v1beta1.EventUnrecoverable, State: Open,
+		Namespace: policy.Namespace, Plan: policy.Spec.PlanRef.Name, Policy: policy.Name, Time: c.LastTransitionTime.Time,
+		Title:   fmt.Sprintf("Failover policy %s/%s watches no cluster", policy.Namespace, policy.Name),
+		Message: c.Message + ". No outage is reported until the policy names a plan that exists.",
+		Command: fmt.Sprintf("kubectl edit failoverpolicy %s -n %s", policy.Name, policy.Namespace),
+	})
 }
 
 func aboutPolicy(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage) Event {

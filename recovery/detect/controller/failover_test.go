@@ -244,6 +244,7 @@ func TestProblems(t *testing.T) {
 		lost.Spec.PlanRef.Name = "none"
 		w.must(w.c.Create(t.Context(), lost))
 		w.until(lost, "refused", has(v1beta1.ConditionReady, "PlanNotFound"))
+		w.until(lost, "reported to notifiers", has(v1beta1.ConditionClusterHealthy, "PlanNotFound"))
 
 		w.plan("twin", "prod")
 		for to, reason := range map[string]string{"none": "PlanNotFound", "twin": "Invalid"} {
