@@ -22,13 +22,9 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 	if err := c.Get(ctx, key, run); !apierrors.IsNotFound(err) {
 		return run, explain(err, "read the run")
 	}
-	list := &v1beta1.RecoveryRunList{}
-	if err := c.List(ctx, list, client.InNamespace(key.Namespace), queue.OfPlan(key.Name)); err != nil {
-		return nil, explain(err, "list the runs")
-	}
-	var runs []*v1beta1.RecoveryRun
-	for i := range list.Items {
-		runs = append(runs, &list.Items[i])
+	runs, err := runsOfPlan(ctx, c, key)
+	if err != nil {
+		return nil, err
 	}
 	ended := slices.DeleteFunc(slices.Clone(runs), func(r *v1beta1.RecoveryRun) bool {
 		return r.Status.FinishedAt == nil && !recovery.Keeping(r)
@@ -40,7 +36,7 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 		say(t.Err, "run %s of plan %s", run.Name, key.Name)
 		return run, nil
 	}
-	err := c.Get(ctx, key, &v1beta1.RecoveryPlan{})
+	err = c.Get(ctx, key, &v1beta1.RecoveryPlan{})
 	switch {
 	case err == nil:
 		return nil, usageError("plan %[1]s has no runs. To see whether it can be rebuilt: refloat check %[1]s", key.Name)
@@ -59,14 +55,27 @@ func requireUnambiguous(ctx context.Context, c client.Reader, key client.ObjectK
 		}
 		return nil
 	}
-	list := &v1beta1.RecoveryRunList{}
-	if err := c.List(ctx, list, client.InNamespace(key.Namespace), queue.OfPlan(key.Name)); err != nil {
-		return explain(err, "list the runs")
+	runs, err := runsOfPlan(ctx, c, key)
+	if err != nil {
+		return err
 	}
-	for i := range list.Items {
-		if other := &list.Items[i]; other.UID != found.UID && status.NeedsApproval(other) {
+	for _, other := range runs {
+		if other.UID != found.UID && status.NeedsApproval(other) {
 			return usageError("runs %s and %s of plan %s both wait for approval. Name one of them", found.Name, other.Name, key.Name)
 		}
 	}
 	return nil
+}
+
+// runsOfPlan returns the runs of a plan, and the failovers to its cluster.
+func runsOfPlan(ctx context.Context, c client.Reader, key client.ObjectKey) (runs []*v1beta1.RecoveryRun, err error) {
+	own := &v1beta1.RecoveryRunList{}
+	if err := c.List(ctx, own, client.InNamespace(key.Namespace), queue.OfPlan(key.Name)); err != nil {
+		return nil, explain(err, "list the runs")
+	}
+	failovers, err := status.FailoversOfOthers(ctx, c, key)
+	for _, run := range append(own.Items, failovers...) {
+		runs = append(runs, &run)
+	}
+	return runs, explain(err, "list the failovers")
 }

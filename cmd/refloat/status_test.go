@@ -81,7 +81,10 @@ func TestFindRun(t *testing.T) {
 		}
 		return r
 	}
-	c := managementOf(t, interceptor.Funcs{}, run("a-last", "dev", 2), run("b-first", "dev", 1), run("c-current", "dev", 0),
+	over := run("over", "prod", 1)
+	over.Spec.Operation = v1beta1.OperationFailover
+	over.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "standby"}}
+	c := managementOf(t, interceptor.Funcs{}, over, run("a-last", "dev", 2), run("b-first", "dev", 1), run("c-current", "dev", 0),
 		run("qa", "dev", 1), run("of-qa", "qa", 1), run("only", "new", 0), &v1beta1.RecoveryPlan{ObjectMeta: inFleet("unused")})
 	for _, test := range []struct {
 		name     string
@@ -92,6 +95,7 @@ func TestFindRun(t *testing.T) {
 		{"dev", true, "a-last"},
 		{"new", true, "only"},
 		{"qa", false, "qa"},
+		{"standby", true, "over"},
 		{"unused", false, "plan unused has no runs"},
 		{"nope", false, `run or plan "nope" not found`},
 	} {

@@ -12,7 +12,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/html"
@@ -81,17 +80,11 @@ func planView(v *visit) error {
 	if details.Sleeps {
 		details.Savings = status.SavingsOf(runs.Items, c.State == status.Down, v.now)
 	}
-	// A failover is a run of the primary plan, but it also belongs to the history of the plan that took over.
-	failovers := &v1beta1.RecoveryRunList{}
-	err = v.viewer.client.List(v.ctx, failovers, client.InNamespace(key.Namespace), queue.Of(v1beta1.OperationFailover), queue.Present())
+	failovers, err := status.FailoversOfOthers(v.ctx, v.viewer.client, key)
 	if err != nil && !apierrors.IsForbidden(err) {
 		return err
 	}
-	for _, run := range failovers.Items {
-		if run.Spec.PlanRef.Name != key.Name && failover.Involves(&run, key.Name) {
-			runs.Items = append(runs.Items, run)
-		}
-	}
+	runs.Items = append(runs.Items, failovers...)
 	details.Runs = latest(runs.Items, v.now)
 	recoveries := slices.DeleteFunc(runs.Items, func(r v1beta1.RecoveryRun) bool { return r.Spec.Operation == v1beta1.OperationTeardown })
 	history := report.HistoryOf(recoveries, key.Name, v.now.AddDate(0, 0, 1), report.MaxHistory) // clocks can differ
