@@ -214,6 +214,11 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1beta
 		if op.expect, err = request.Expect(ctx, c, plan); err != nil {
 			return err
 		}
+		if o.file != "" {
+			if err := addStoredStatus(ctx, c, plan); err != nil {
+				return explain(err, "write the plan of "+o.file)
+			}
+		}
 		statement := consent.OfPlans(plan, plan, op.operation, !o.ungraceful)
 		if err := confirm(t, op, plan.Namespace, statement, o.confirmed); err != nil {
 			return err

@@ -78,6 +78,19 @@ func compareStored(ctx context.Context, c client.Client, desired *v1beta1.Recove
 	return stored, changes, err
 }
 
+// addStoredStatus gives the plan of a file the status of the stored one. Its last check counts only if the file changes nothing.
+func addStoredStatus(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) error {
+	stored, changes, err := compareStored(ctx, c, plan)
+	if err != nil || stored == nil {
+		return err
+	}
+	plan.Status, plan.Generation = stored.Status, stored.Generation
+	if len(changes) > 0 {
+		plan.Generation++
+	}
+	return nil
+}
+
 // confirmWeaker has no flag, because scripts would pass it always.
 func confirmWeaker(t terminal, plan, file string) error {
 	if !t.interactive() {

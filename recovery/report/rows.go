@@ -75,6 +75,11 @@ func (r *Report) RequestRows() []Row {
 	} else if a != nil {
 		add("approval", "requested at "+timestamp(&a.RequestedAt)+", not given")
 	}
+	if r.Approval != nil {
+		for _, line := range r.Approval.Consequences {
+			add("consequence", line)
+		}
+	}
 	for _, h := range r.HoldsOverridden {
 		add("hold overridden", holdLine(h))
 	}

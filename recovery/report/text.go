@@ -202,9 +202,6 @@ func (r *Report) verification(b *bytes.Buffer) {
 }
 
 func (r *Report) loss(b *bytes.Buffer) {
-	if a := r.Approval; a != nil && len(a.Consequences) > 0 {
-		b.WriteString("\nstated for the approval:\n  " + strings.Join(a.Consequences, "\n  ") + "\n")
-	}
 	if len(r.Deleted) > 0 {
 		b.WriteString("\ndeleted on the management cluster:\n  " + strings.Join(r.Deleted, "\n  ") + "\n")
 	}
