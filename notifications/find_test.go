@@ -79,7 +79,7 @@ func tooOld(r *v1beta1.RecoveryRun) {
 	tooSlow(r)
 	r.Status.Conditions[0].Reason, r.Status.Pinned = v1beta1.ReasonDataTooOld, &v1beta1.PinnedInputs{}
 	r.Status.Pinned.Plan.Objective.LostWrites = &metav1.Duration{Duration: time.Minute}
-	r.Status.Data = &v1beta1.DataRecord{Restored: true, Loss: &metav1.Duration{Duration: time.Hour}}
+	r.Status.Data = &v1beta1.DataRecord{Restored: true, LostWrites: &metav1.Duration{Duration: time.Hour}}
 }
 
 func policy(outage *v1beta1.Outage) Objects {

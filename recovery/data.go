@@ -60,11 +60,11 @@ func DataObjective(run *v1beta1.RecoveryRun) (met bool, message string) {
 		return true, ""
 	case d != nil && !d.Restored && run.Spec.Operation == v1beta1.OperationRebuild: // the first cluster had nothing to lose
 		return true, ""
-	case d == nil || d.Loss == nil:
+	case d == nil || d.LostWrites == nil:
 		return false, "the lost writes were not measured, the objective is " + text.Duration(limit.Duration)
 	}
-	summary := fmt.Sprintf("lost the writes of %s, the objective is %s", text.Duration(d.Loss.Duration), text.Duration(limit.Duration))
-	return d.Loss.Duration <= limit.Duration, summary
+	summary := fmt.Sprintf("lost the writes of %s, the objective is %s", text.Duration(d.LostWrites.Duration), text.Duration(limit.Duration))
+	return d.LostWrites.Duration <= limit.Duration, summary
 }
 
 // KeptSecrets returns the IDs of the Secrets that a plan keeps.

@@ -78,10 +78,10 @@ func LostWrites(d *v1beta1.DataRecord) string {
 	switch {
 	case d == nil || !d.Restored:
 		return ""
-	case d.Loss == nil:
+	case d.LostWrites == nil:
 		return "unknown"
 	}
-	return text.Duration(d.Loss.Duration)
+	return text.Duration(d.LostWrites.Duration)
 }
 
 // WithLoss puts the result of LostWrites beside a recovery time.

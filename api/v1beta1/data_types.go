@@ -43,9 +43,9 @@ type DataRecord struct {
 	//
 	// +optional
 	Restored bool `json:"restored,omitempty"`
-	// Loss is the measured recovery point: the largest loss of all restored backups. It is not set if one of
-	// them is unknown.
+	// LostWrites is the measured RPO: the longest time whose writes a restored backup lacks. It is not set if
+	// that is unknown for one of them.
 	//
 	// +optional
-	Loss *metav1.Duration `json:"loss,omitempty"`
+	LostWrites *metav1.Duration `json:"lostWrites,omitempty"`
 }

@@ -111,7 +111,7 @@ type LastRun struct {
 	//
 	// +optional
 	RecoveryTime metav1.Duration `json:"recoveryTime,omitzero"`
-	// LostWrites is status.data.loss of the run, or "unknown". It is empty if the run restored no data.
+	// LostWrites is status.data.lostWrites of the run, or "unknown". It is empty if the run restored no data.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=64

@@ -144,3 +144,23 @@ func TestFileWithThreePlans(t *testing.T) {
 		}
 	}
 }
+
+func TestFileGetsTheStatementOfItsStoredPlan(t *testing.T) {
+	for path, volumes := range map[string]string{"": "orders/db", "changed": "volumes are not known"} {
+		stored := devPlan()
+		stored.Generation = 3
+		stored.Status = v1beta1.RecoveryPlanStatus{
+			Conditions: []metav1.Condition{{Type: v1beta1.ConditionRecoverable, ObservedGeneration: 3}},
+			LastRuns:   []v1beta1.LastRun{{Name: "monday", Proves: true}},
+			Check:      &v1beta1.CheckStatus{Volumes: &v1beta1.Volumes{Empty: []string{"orders/db"}}},
+		}
+		c := managementOf(t, interceptor.Funcs{}, stored, &clusterv1.Cluster{ObjectMeta: inFleet("dev-eu")})
+		file := devPlan()
+		file.Spec.Cluster.Path = path
+		var output strings.Builder
+		err := startPlan(t.Context(), terminal{Out: io.Discard, Err: &output}, c, file, rebuildCommand, &runOptions{file: "plan.yaml"})
+		if got := fmt.Sprint(output.String(), err); !strings.Contains(got, "by run monday") || !strings.Contains(got, volumes) {
+			t.Errorf("path %q: %s", path, got)
+		}
+	}
+}

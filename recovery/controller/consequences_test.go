@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/notifications"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
+	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
@@ -51,6 +52,7 @@ func TestApproverIsToldTheConsequences(t *testing.T) {
 			run := w.until("run", "the question", inPhase(v1beta1.PhaseApproval))
 			shown := map[string]any{
 				"why":              why.Explain(run, w.clock.Now(), namespace).Consequences,
+				"the report":       report.Build(run, nil).RequestRows(),
 				"the notification": notifications.OfRun(run, w.clock.Now())[0].Message,
 			}
 			if test.operation != v1beta1.OperationFailover {

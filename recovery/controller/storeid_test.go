@@ -300,7 +300,7 @@ func TestRestoredRecordListsTheCopies(t *testing.T) {
 // TestFailedWriteOfTheRecordIsNoBlocker fails the write that gives a cluster its identity for its first point.
 func TestFailedWriteOfTheRecordIsNoBlocker(t *testing.T) {
 	w := newStoring(t, nil)
-	w.existing()
+	w.existing(earlier)
 	var failed atomic.Bool
 	failOnce := func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.UpdateOption) error {
 		if record, ok := o.(*v1beta1.ClusterRecord); ok && record.Spec.StoreID != "" && !failed.Swap(true) {

@@ -144,9 +144,9 @@ func TestResult(t *testing.T) {
 
 // lossesOf returns the loss of a record, and then those of its backups.
 func lossesOf(r *Record) (all []any) {
-	for _, b := range append([]Backup{{Loss: r.Loss}}, r.Backups...) {
-		if all = append(all, nil); b.Loss != nil {
-			all[len(all)-1] = b.Loss.Duration
+	for _, b := range append([]Backup{{LostWrites: r.LostWrites}}, r.Backups...) {
+		if all = append(all, nil); b.LostWrites != nil {
+			all[len(all)-1] = b.LostWrites.Duration
 		}
 	}
 	return all
@@ -192,9 +192,9 @@ func TestGaps(t *testing.T) {
 		"done; make sure that the old cluster cannot write to the archive of " + database: {"postgres", nil, RestoreOptions{Shared: true}},
 	} {
 		r := &Record{}
-		r.Summary, r.Restored, r.Loss = "done", true, &metav1.Duration{}
+		r.Summary, r.Restored, r.LostWrites = "done", true, &metav1.Duration{}
 		planOf(t, "shop "+test.files).addGaps(r, test.restored, test.o)
 		wantText(t, r.Summary, want)
-		wantText(t, r.Loss == nil, fmt.Sprint(test.o.Exists))
+		wantText(t, r.LostWrites == nil, fmt.Sprint(test.o.Exists))
 	}
 }

@@ -38,8 +38,8 @@ type Backup struct {
 	Expires *metav1.Time `json:"expires,omitempty"`
 	// Volumes are the claims, or the database, as NAMESPACE/NAME.
 	Volumes []string `json:"volumes"`
-	// Loss is the time whose writes are missing from these volumes after the restore.
-	Loss *metav1.Duration `json:"loss,omitempty"`
+	// LostWrites is the time whose writes are missing from these volumes after the restore.
+	LostWrites *metav1.Duration `json:"lostWrites,omitempty"`
 	// Saved is JSON with what the next cluster needs to find the data, such as the handles of snapshots.
 	Saved string `json:"saved,omitempty"`
 }

@@ -18,7 +18,7 @@ func result(chosen []choice, facts []proven, o RestoreOptions) (*Record, error) 
 		r.Summary = "no data was restored, because there was no backup yet"
 		return r, nil
 	}
-	r.Restored, r.Loss = true, &metav1.Duration{}
+	r.Restored, r.LostWrites = true, &metav1.Duration{}
 	r.StoppedAt = new(metav1.NewTime(o.StoppedAt))
 	var before []Proof
 	if o.Memory.Exact {
@@ -32,12 +32,12 @@ func result(chosen []choice, facts []proven, o RestoreOptions) (*Record, error) 
 	contents, unchecked, err := compare(r, before, facts, namespacesOf(keys))
 	for _, one := range chosen {
 		b := one.record(one.source)
-		b.Saved, b.Loss = "", lossOf(one, facts, unchecked, o)
+		b.Saved, b.LostWrites = "", lossOf(one, facts, unchecked, o)
 		switch {
-		case b.Loss == nil:
-			r.Loss = nil
-		case r.Loss != nil:
-			r.Loss.Duration = max(r.Loss.Duration, b.Loss.Duration)
+		case b.LostWrites == nil:
+			r.LostWrites = nil
+		case r.LostWrites != nil:
+			r.LostWrites.Duration = max(r.LostWrites.Duration, b.LostWrites.Duration)
 		}
 		if one.source.standby {
 			promoted = append(promoted, one.source.String())
@@ -76,7 +76,7 @@ func (p *Plan) addGaps(r *Record, restored []string, o RestoreOptions) {
 		if !r.Restored {
 			r.Summary = "no data was restored"
 		}
-		r.Summary, r.Loss = r.Summary+"; the standby keeps its own data in "+some(own), nil
+		r.Summary, r.LostWrites = r.Summary+"; the standby keeps its own data in "+some(own), nil
 	}
 	var left []string
 	if o.Memory.Exact && !p.part && !o.Promote {
@@ -94,12 +94,12 @@ func (p *Plan) addGaps(r *Record, restored []string, o RestoreOptions) {
 
 func describeLoss(r *Record) string {
 	switch {
-	case r.Loss == nil:
+	case r.LostWrites == nil:
 		return "lost writes unknown without a canary"
-	case r.Loss.Duration == 0:
+	case r.LostWrites.Duration == 0:
 		return "no writes lost"
 	}
-	return "writes of " + text.Duration(r.Loss.Duration) + " lost"
+	return "writes of " + text.Duration(r.LostWrites.Duration) + " lost"
 }
 
 // compare adds the proofs to a record, and says in which namespaces the contents were not compared.

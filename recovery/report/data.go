@@ -65,7 +65,7 @@ func (r *Report) LostWritesRow() Row {
 		row.Note, row.Rating = "objective "+Seconds(o.LostWritesSeconds)+": met", Good
 	case o != nil:
 		row.Value, row.Note, row.Rating = cmp.Or(row.Value, "unknown"), "objective "+Seconds(o.LostWritesSeconds)+": missed", Bad
-	case row.Value != "" && r.Data.Loss == nil:
+	case row.Value != "" && r.Data.LostWrites == nil:
 		row.Rating = Warning
 	}
 	return row
@@ -84,7 +84,7 @@ func (r *Report) DataRows() []Row {
 		if b.Time != nil {
 			value += ", taken " + timestamp(&b.Time.Time)
 		}
-		value = recovery.WithLoss(value, recovery.LostWrites(&v1beta1.DataRecord{Restored: d.Restored, Loss: b.Loss}))
+		value = recovery.WithLoss(value, recovery.LostWrites(&v1beta1.DataRecord{Restored: d.Restored, LostWrites: b.LostWrites}))
 		backups = append(backups, Row{Name: "backup", Value: value, Note: strings.Join(b.Volumes, ", ")})
 	}
 	for _, p := range d.Proofs {

@@ -41,8 +41,7 @@ type Report struct {
 	HoldsOverridden []Hold             `json:"holdsOverridden,omitempty"`
 	// Blockers are the blockers that did not stop the run.
 	Blockers []v1beta1.Finding `json:"blockers,omitempty"`
-	// CommitAgeSeconds is the age of Commit when the run started: the recovery point of the
-	// configuration.
+	// CommitAgeSeconds is the age of Commit when the run started.
 	Commit           string                 `json:"commit,omitempty"`
 	CommitTime       *time.Time             `json:"commitTime,omitempty"`
 	CommitAgeSeconds *float64               `json:"commitAgeSeconds,omitempty"`

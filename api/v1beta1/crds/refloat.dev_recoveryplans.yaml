@@ -1868,8 +1868,9 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               lastRuns:
-                description: LastRuns starts with the run that finished last. If that
-                  one does not prove the plan, the last one that does follows.
+                description: |-
+                  LastRuns starts with the run that finished last. If that one does not prove the plan, the last one that does follows.
+                  Between them is the last drill, if it failed.
                 items:
                   description: LastRun is a summary of a finished run of the plan.
                   properties:
@@ -1878,8 +1879,8 @@ spec:
                       format: date-time
                       type: string
                     lostWrites:
-                      description: LostWrites is status.data.loss of the run, or "unknown".
-                        It is empty if the run restored no data.
+                      description: LostWrites is status.data.lostWrites of the run,
+                        or "unknown". It is empty if the run restored no data.
                       maxLength: 64
                       type: string
                     name:
@@ -1919,7 +1920,7 @@ spec:
                   - operation
                   - result
                   type: object
-                maxItems: 2
+                maxItems: 3
                 type: array
                 x-kubernetes-list-type: atomic
               points:

@@ -642,10 +642,10 @@ spec:
                 description: Data summarizes the last backup that the run took, and
                   later what it restored. The report lists each backup.
                 properties:
-                  loss:
+                  lostWrites:
                     description: |-
-                      Loss is the measured recovery point: the largest loss of all restored backups. It is not set if one of
-                      them is unknown.
+                      LostWrites is the measured RPO: the longest time whose writes a restored backup lacks. It is not set if
+                      that is unknown for one of them.
                     type: string
                   restored:
                     description: Restored is true if the new cluster has the data

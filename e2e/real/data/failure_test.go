@@ -68,7 +68,7 @@ func TestFailure(t *testing.T) {
 	b.Must("sandbox", "break", plan)
 	b.Says(5, "restored 3 volumes and 1 database", "rebuild", plan, "--confirm", plan, "--again", "--ungraceful")
 	for _, backup := range b.assertData("contents read but not compared").Backups {
-		if t.Log(backup); strings.HasPrefix(backup.Source, "Schedule") && (backup.Name != "nightly-1" || backup.Loss == nil || backup.Loss.Duration <= 0) {
+		if t.Log(backup); strings.HasPrefix(backup.Source, "Schedule") && (backup.Name != "nightly-1" || backup.LostWrites == nil || backup.LostWrites.Duration <= 0) {
 			t.Errorf("restored %+v; want nightly-1 and a loss", backup)
 		}
 	}
