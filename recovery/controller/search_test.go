@@ -89,6 +89,10 @@ func TestWhatPeopleDid(t *testing.T) {
 			{Action: "fail over, and the standby dies", Plan: "prod"}, {Action: "rename a plan", Plan: "prod"},
 			{Action: "restore a management backup"}, {Action: "rebuild as dead", Plan: "standby"}, {Action: "fail back", Plan: "new"},
 		},
+		"an old morning after a typo": {
+			{Action: "the morning begins", Plan: "dev"}, {Action: "change the cluster of a plan", Plan: "dev", Name: "typo"},
+			{Action: "apply an old run again"},
+		},
 		"two primaries with one standby": {
 			{Action: "fail over", Plan: "prod"}, {Action: "delete a plan", Plan: "prod"}, {Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"},
 		},
@@ -495,7 +499,7 @@ func (t *team) carryOut(file *v1beta1.RecoveryRun) {
 		t.t.Fatalf("%s of plan %s succeeded although the cluster does not match", run.Spec.Operation, plan.Name)
 	}
 	t.judgeActive(run, plan, existed)
-	if f := run.Status.Failure; f != nil && f.Phase == v1beta1.PhasePreflight && !recovery.FailsOver(run) && !t.aboutTheRequest(plan, f.Reason) && !t.unknownToCheck(run) && !reported(checked, f.Message) {
+	if f := run.Status.Failure; f != nil && f.Phase == v1beta1.PhasePreflight && !recovery.FailsOver(run) && !t.aboutTheRequest(plan, run) && !t.unknownToCheck(run) && !reported(checked, f.Message) {
 		t.t.Fatalf("refloat check %s found %v, and then a %s was refused: %s: %s", plan.Name, checked.Findings, run.Spec.Operation, f.Reason, f.Message)
 	}
 }
@@ -532,7 +536,11 @@ var refusalsOfRequests = []string{"Cancelled", "DuplicateRun", "Held", "Teardown
 
 // aboutTheRequest also counts the time limit of a graceful run for a dead cluster. It can pass before
 // LossUnknown does, because a new controller starts to wait for the cluster again.
-func (t *team) aboutTheRequest(plan *v1beta1.RecoveryPlan, reason string) bool {
+func (t *team) aboutTheRequest(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun) bool {
+	reason := run.Status.Failure.Reason
+	if named := run.Spec.Expect.Cluster; named != "" && named != plan.Spec.Cluster.Name && reason == v1beta1.ReasonRequestRefused {
+		return true
+	}
 	cluster := t.live(plan.Spec.Cluster.Name)
 	return slices.Contains(refusalsOfRequests, reason) || reason == "TimedOut" && cluster != nil && t.lost[cluster.UID]
 }
