@@ -140,7 +140,7 @@ func (o Object) IsHook() bool { return o.Rules != nil && o.Rules.Hook != nil }
 // prefix and a star, for example "Job.batch shop/migrate-*". No real name can contain a star.
 func IDOf(u *unstructured.Unstructured) ID {
 	gvk := u.GroupVersionKind()
-	id := ID{Group: gvk.Group, Kind: gvk.Kind, Namespace: u.GetNamespace(), Name: u.GetName()}
+	id := NewID(gvk.GroupKind(), u.GetNamespace(), u.GetName())
 	if prefix := u.GetGenerateName(); id.Name == "" && prefix != "" {
 		id.Name = prefix + "*"
 	}

@@ -46,10 +46,10 @@ func (w Warning) Scrubbed(scrub func(string) string) Warning {
 	return w
 }
 
-// Lines returns the warnings as users read them.
-func Lines(warnings []Warning) (lines []string) {
-	for _, w := range warnings {
-		lines = append(lines, w.String())
+// Lines returns warnings or other items as users read them.
+func Lines[T fmt.Stringer](items []T) (lines []string) {
+	for _, item := range items {
+		lines = append(lines, item.String())
 	}
 	return lines
 }

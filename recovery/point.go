@@ -69,7 +69,7 @@ func RecordPointUsed(run *v1beta1.RecoveryRun, use PointUse, now time.Time) {
 	}
 	switch {
 	case pinned.CompromisedSince != nil:
-		note += ", because nothing is trusted since " + pinned.CompromisedSince.UTC().Format(time.RFC3339)
+		note += ", because nothing is trusted since " + text.Timestamp(pinned.CompromisedSince)
 	case use.Skipped != nil:
 		reason = v1beta1.ReasonFellBack
 		note += ", because " + use.Skipped.Message

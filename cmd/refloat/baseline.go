@@ -24,7 +24,11 @@ func (o *verifyOptions) compareBaseline(ctx context.Context, t terminal, a *acce
 	if err != nil {
 		return err
 	}
-	plans, err := o.baselinePlans(ctx, c, namespace)
+	selector, err := labels.Parse(o.selector)
+	if err != nil {
+		return usageError("--selector: %w", err)
+	}
+	plans, err := selectPlans(ctx, c, namespace, selector)
 	if err != nil {
 		return err
 	}
@@ -82,21 +86,17 @@ func (o *pageFormat) Set(s string) error {
 	return nil
 }
 
-// baselinePlans returns the selected plans, sorted by name.
-func (o *verifyOptions) baselinePlans(ctx context.Context, c client.Client, namespace string) ([]v1beta1.RecoveryPlan, error) {
+// selectPlans returns the selected plans, sorted by name. It fails if there are none.
+func selectPlans(ctx context.Context, c client.Client, namespace string, selector labels.Selector) ([]v1beta1.RecoveryPlan, error) {
 	ctx, cancel := context.WithTimeout(ctx, baseline.Timeout)
 	defer cancel()
-	selector, err := labels.Parse(o.selector)
-	if err != nil {
-		return nil, usageError("--selector: %w", err)
-	}
 	list := &v1beta1.RecoveryPlanList{}
 	if err := c.List(ctx, list, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
 		return nil, explain(err, "list plans")
 	}
-	if len(list.Items) == 0 && o.selector != "" {
+	if len(list.Items) == 0 && !selector.Empty() {
 		return nil, usageError("no plans in namespace %q match %s. List their labels: kubectl get recoveryplans -n %[1]s --show-labels",
-			namespace, o.selector)
+			namespace, selector)
 	}
 	if len(list.Items) == 0 {
 		return nil, usageError("no plans found in namespace %q. List plans: refloat get plans", namespace)

@@ -178,10 +178,10 @@ func checkAnswerOf(plan *v1beta1.RecoveryPlan, now time.Time) checkAnswer {
 func (a checkAnswer) print(w io.Writer) error {
 	out := fmt.Sprintf("plan %s: %s\n", a.Plan, a.Sentence())
 	if a.CheckedAt != nil {
-		out += fmt.Sprintf("\nChecked     %s (%s ago)\n", a.CheckedAt.UTC().Format(time.RFC3339), age(a.CheckedAt.Time))
+		out += fmt.Sprintf("\nChecked     %s (%s ago)\n", text.Timestamp(a.CheckedAt), age(a.CheckedAt.Time))
 		next := "with --now"
 		if a.NextAt != nil {
-			next = a.NextAt.UTC().Format(time.RFC3339)
+			next = text.Timestamp(a.NextAt)
 		}
 		out += "Next        " + next + "\n"
 	}

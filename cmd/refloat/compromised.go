@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
@@ -53,7 +54,7 @@ func rebuildCompromised(
 	}
 	say(t.Err, "plan %s is marked as compromised since %s. It now has spec.cluster.name: %s and spec.cluster.nameInGit: %s. "+
 		"If the plan is in Git, commit the same",
-		plan.Name, plan.CompromisedSince().UTC().Format(time.RFC3339), plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit)
+		plan.Name, text.Timestamp(plan.CompromisedSince()), plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit)
 	if plan.CompromisedSince().Before(&since) {
 		say(t.Err, "warning: the plan keeps its earlier time. If that was too early, "+
 			"a cluster administrator can change spec.compromise.since: kubectl edit clusterrecord %s -n %s. Then repeat this command",

@@ -98,7 +98,7 @@ func (s *storedReports) addRow(stored point.Report) error {
 	}
 	result := cmp.Or(string(r.Outcome), string(r.Result))
 	s.rows = append(s.rows, []string{
-		stored.FinishedAt.UTC().Format(time.RFC3339), stored.Plan.String(), r.Run, string(r.Operation), result,
+		text.Timestamp(stored.FinishedAt), stored.Plan.String(), r.Run, string(r.Operation), result,
 		took, fmt.Sprintf("%.12s", cmp.Or(r.Commit, "-")), text.Line(cmp.Or(r.RequestedBy, "-"), 253),
 	})
 	return nil

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
@@ -76,7 +77,7 @@ func restorePlan(ctx context.Context, t terminal, a *access, points *point.Libra
 	q.ID = clusters[0].ID
 	for _, earlier := range clusters[1:] {
 		say(t.Err, "warning: the store also has an earlier cluster of this plan, with its own kept Secrets. To get that one, add --before %s",
-			earlier.Time.Add(time.Second).UTC().Format(time.RFC3339))
+			text.Timestamp(earlier.Time.Add(time.Second)))
 	}
 	p, skipped, err := points.Choose(ctx, q)
 	if err != nil {
@@ -85,7 +86,7 @@ func restorePlan(ctx context.Context, t terminal, a *access, points *point.Libra
 	if skipped != nil {
 		say(t.Err, "warning: a newer recovery point was passed over: %v", skipped)
 	}
-	say(t.Err, "recovery point %s has plan %s as of %s", p.Name, p.Plan.Name, p.Time.UTC().Format(time.RFC3339))
+	say(t.Err, "recovery point %s has plan %s as of %s", p.Name, p.Plan.Name, text.Timestamp(p.Time))
 	name = p.Plan.Name // the plan may have been renamed since
 	if err := request.Restore(ctx, c, points, p, func(line string) { say(t.Out, "%s", line) }); err != nil {
 		return explain(err, "restore plan "+name)

@@ -130,16 +130,10 @@ func (p *planChoice) find(ctx context.Context, a *access, args []string) (client
 		plan, err := findPlan(ctx, c, namespace, args[0])
 		return c, []*v1beta1.RecoveryPlan{plan}, err
 	}
-	list := &v1beta1.RecoveryPlanList{}
-	if err := c.List(ctx, list, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
-		return nil, nil, explain(err, "list the plans")
+	selected, err := selectPlans(ctx, c, namespace, selector)
+	var plans []*v1beta1.RecoveryPlan
+	for _, plan := range selected {
+		plans = append(plans, &plan)
 	}
-	if len(list.Items) == 0 {
-		return nil, nil, usageError("no plans in namespace %q match %s", namespace, selector)
-	}
-	plans := make([]*v1beta1.RecoveryPlan, len(list.Items))
-	for i := range list.Items {
-		plans[i] = &list.Items[i]
-	}
-	return c, plans, nil
+	return c, plans, err
 }

@@ -50,7 +50,7 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 			}
 			renumber(o, generations[nested.String(o.Object, "status", "pinned", "planUID")], "status", "pinned", "planGeneration")
 		case kindOf(o) == planKind:
-			annotate(o, keys.AnnotationRestored, b.TakenAt.UTC().Format(time.RFC3339))
+			annotate(o, keys.AnnotationRestored, text.Timestamp(b.TakenAt))
 		case kindOf(o) == recordKind: // no run continues
 			if err := addResult(o, runs[nested.String(o.Object, "spec", "holder", "uid")]); err != nil {
 				return nil, nil, fmt.Errorf("%s of the backup is invalid: %w", nameOf(o), err)
@@ -116,7 +116,7 @@ func withoutCluster(b *Backup, user string) (holds []*object, notes []string) {
 func holdOf(plan *object, b *Backup, user string) *object {
 	hold := &object{Object: map[string]any{"spec": map[string]any{
 		"planRef": map[string]any{"name": plan.GetName()}, "runs": string(v1beta1.HoldAutomatic),
-		"reason": "its cluster may have been created after the backup of " + b.TakenAt.UTC().Format(time.RFC3339) +
+		"reason": "its cluster may have been created after the backup of " + text.Timestamp(b.TakenAt) +
 			"; check that at your provider, then delete this hold",
 	}}}
 	hold.SetGroupVersionKind(v1beta1.GroupVersion.WithKind("Hold"))

@@ -8,6 +8,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/report/html"
 )
 
@@ -30,7 +31,7 @@ func WriteHTML(w io.Writer, r *Report, at time.Time) error {
 			return fmt.Errorf("read the template of the page: %w", err)
 		}
 		var b bytes.Buffer
-		view := map[string]any{"Title": "Baseline", "Style": html.Sheet(), "R": r, "At": at.UTC().Format(time.RFC3339)}
+		view := map[string]any{"Title": "Baseline", "Style": html.Sheet(), "R": r, "At": text.Timestamp(at)}
 		if err := t.ExecuteTemplate(&b, "baseline", view); err != nil {
 			return fmt.Errorf("render the comparison as HTML: %w", err)
 		}

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,7 +32,7 @@ func First(items []string, limit int) []string {
 }
 
 // Distinct returns a sorted copy of the items in which each occurs once.
-func Distinct(items []string) []string {
+func Distinct[T cmp.Ordered](items []T) []T {
 	return slices.Compact(slices.Sorted(slices.Values(items)))
 }
 

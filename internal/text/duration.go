@@ -18,6 +18,9 @@ func Duration(d time.Duration) string {
 	return s
 }
 
+// Timestamp returns a time.Time or a metav1.Time in UTC, as in RFC 3339: 2025-12-24T13:49:00Z.
+func Timestamp(t interface{ UTC() time.Time }) string { return t.UTC().Format(time.RFC3339) }
+
 // Time returns t for a sentence, in its own time zone: Dec 24 14:49 CET.
 func Time(t time.Time) string { return t.Format("Jan 2 15:04 MST") }
 

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -140,7 +139,7 @@ func (r *retirement) writeRecord(ctx context.Context, object manifests.Object) e
 			"name":      recordName,
 			"labels":    map[string]string{keys.LabelBootstrapSecret: "true"},
 		},
-		"data": map[string]string{key: object.ID().String() + " at " + r.Clock.Now().UTC().Format(time.RFC3339)},
+		"data": map[string]string{key: object.ID().String() + " at " + text.Timestamp(r.Clock.Now())},
 	})
 	if err != nil {
 		return fmt.Errorf("encode the record: %w", err)

@@ -123,7 +123,7 @@ func egress(d *draft, pods []*workload) []manifests.Object {
 		if name == "" {
 			continue
 		}
-		name = strings.TrimRight(name[:min(len(name), 240)], "-.")
+		name = text.NamePrefix(name, 240)
 		if taken[w.id.Namespace+"/"+name] {
 			name += "-" + strings.ToLower(w.id.Kind)
 		}

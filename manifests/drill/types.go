@@ -178,9 +178,6 @@ type RefusedError struct{ Refusals []Refusal }
 
 func (e *RefusedError) Error() string {
 	const most = 5
-	var parts []string
-	for _, r := range e.Refusals {
-		parts = append(parts, r.String())
-	}
+	parts := manifests.Lines(e.Refusals)
 	return strings.Join(text.First(parts, most), "; ")
 }

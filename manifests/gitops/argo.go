@@ -342,10 +342,9 @@ func (t *argoTool) applicationSet(ctx context.Context, def manifests.Object) (*d
 
 // ownership returns the labels and annotations that tie an object to its Application.
 func (t *argoTool) ownership() []string {
-	label := cmp.Or(t.settings.InstanceLabelKey, "app.kubernetes.io/instance")
 	keys := []string{"argocd.argoproj.io/tracking-id", "argocd.argoproj.io/installation-id"}
 	if t.settings.TrackingMethod == "label" || t.settings.TrackingMethod == "annotation+label" {
-		keys = append(keys, label)
+		keys = append(keys, t.settings.InstanceLabel())
 	}
 	return keys
 }

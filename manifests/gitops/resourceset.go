@@ -158,7 +158,7 @@ func (spec resourceSetSpec) inputs(def manifests.Object, where string, s flux.St
 	}
 	for i, from := range spec.InputsFrom {
 		name, _ := from["name"].(string)
-		id := manifests.ID{Group: inputProvider.Group, Kind: inputProvider.Kind, Namespace: def.GetNamespace(), Name: name}
+		id := manifests.NewID(inputProvider, def.GetNamespace(), name)
 		provider, known := s.Get(id)
 		var content map[string]any
 		if known {

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 )
@@ -61,7 +62,7 @@ func (s *set) admitted(policy, binding map[string]any) []int {
 			rules = policy
 		}
 		in, _ := index.NewInterceptor(nested.Maps(rules, "resourceRules"), resources)
-		return slices.Compact(slices.Sorted(slices.Values(s.Intercepted(in))))
+		return text.Distinct(s.Intercepted(in))
 	}
 	bound := matches(binding)
 	return slices.DeleteFunc(matches(policy), func(i int) bool { _, found := slices.BinarySearch(bound, i); return !found })

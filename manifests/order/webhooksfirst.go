@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
@@ -44,7 +45,7 @@ func (g *draft) beforeBackends(c int) {
 		}
 		rest = append(rest, l)
 	}
-	if backends = slices.Compact(slices.Sorted(slices.Values(backends))); len(backends) == 0 {
+	if backends = text.Distinct(backends); len(backends) == 0 {
 		return
 	}
 	slices.Sort(waiting)

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/refloat-dev/refloat/internal/text"
 )
@@ -70,7 +69,7 @@ func (f difference) by() string {
 	case f.time.IsZero():
 		return " (set by " + f.manager + ")"
 	}
-	return " (set by " + f.manager + " at " + f.time.UTC().Format(time.RFC3339) + ")"
+	return " (set by " + f.manager + " at " + text.Timestamp(f.time) + ")"
 }
 
 // changes returns the differences as structured data.

@@ -50,10 +50,7 @@ type stabilityWatch struct {
 // that became unhealthy.
 func (s *stabilityWatch) settle(ctx context.Context) ([]Finding, error) {
 	watched := s.watchable()
-	sources := make([]string, 0, len(watched))
-	for _, r := range watched {
-		sources = append(sources, r.String())
-	}
+	sources := manifests.Lines(watched)
 	ctx, cancel := context.WithCancel(ctx)
 	group, inner := errgroup.WithContext(ctx)
 	defer func() {

@@ -144,7 +144,7 @@ func (t *target) rendered(id manifests.ID) (i int, ok bool) {
 // generated reports whether a live object was created from a rendered one with a generateName.
 func (t *target) generated(id manifests.ID, prefix string) bool {
 	return prefix != "" && strings.HasPrefix(id.Name, prefix) &&
-		t.prefixes[manifests.ID{Group: id.Group, Kind: id.Kind, Namespace: id.Namespace, Name: prefix}]
+		t.prefixes[manifests.NewID(id.GroupKind(), id.Namespace, prefix)]
 }
 
 func (t *target) finding(i int, detail string) Finding {

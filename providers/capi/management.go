@@ -17,6 +17,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // RefuseManagement returns a RefusedError if the access leads to the management cluster itself,
@@ -161,5 +162,5 @@ func RefuseOlder(cluster Observation, health Health) error {
 	return refusedf(v1beta1.ReasonOlderCluster,
 		"the kubeconfig of Cluster %s leads to another, older cluster (its kube-system namespace is from %s, the Cluster from %s); "+
 			"nothing was changed there. Check the manifests for an address or CA of that cluster",
-		cluster.Incarnation, health.CreatedAt.UTC().Format(time.RFC3339), cluster.CreatedAt.UTC().Format(time.RFC3339))
+		cluster.Incarnation, text.Timestamp(health.CreatedAt), text.Timestamp(cluster.CreatedAt))
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -107,7 +108,7 @@ func standbyDistrusts(_ context.Context, s *Subject) []Finding {
 	return refusal(v1beta1.ReasonRepositoryUnusable,
 		"plan %s is marked as compromised, and plan %s still trusts the same repository. "+
 			"Mark it first: refloat rebuild %[2]s --compromised --before %s",
-		scope.Old.Plan, scope.Plan, since.UTC().Format(time.RFC3339))
+		scope.Old.Plan, scope.Plan, text.Timestamp(since))
 }
 
 // attackKnown blocks a plan that names its compromised cluster, and reminds users that runs ignore the commit that
@@ -122,7 +123,7 @@ func attackKnown(_ context.Context, s *Subject) []Finding {
 	return warning(fmt.Sprintf(
 		"the plan is marked as compromised since %s, so runs use an earlier recovery point instead of Git. "+
 			"When the repository is clean: refloat cluster release %s",
-		s.scope().CompromisedSince.UTC().Format(time.RFC3339), s.plan.Name), "")
+		text.Timestamp(s.scope().CompromisedSince), s.plan.Name), "")
 }
 
 // exposureLimit limits the search for later points and commits, which must not delay the new cluster.

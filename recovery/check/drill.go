@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -96,7 +97,7 @@ func (c *Checker) pinOtherServers(ctx context.Context, run *v1beta1.RecoveryRun)
 			private = append(private, ip.Unmap().String())
 		}
 	}
-	private = slices.Compact(slices.Sorted(slices.Values(private)))
+	private = text.Distinct(private)
 	run.Status.Pinned.OtherServers = private[:min(len(private), maxOtherServers)]
 	return err
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -82,7 +83,7 @@ func Mismatch(digest string, a *v1beta1.RunApproval, now time.Time) string {
 	case a.Spec.Digest != digest:
 		return "it does not match what the run is about to do"
 	case a.Spec.ExpiresAt != nil && !now.Before(a.Spec.ExpiresAt.Time):
-		return "it expired at " + a.Spec.ExpiresAt.UTC().Format(time.RFC3339)
+		return "it expired at " + text.Timestamp(a.Spec.ExpiresAt)
 	}
 	return ""
 }

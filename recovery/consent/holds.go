@@ -3,7 +3,6 @@ package consent
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,7 +18,7 @@ import (
 func SayHold(h *v1beta1.Hold, what string) string {
 	until := ""
 	if h.Spec.Until != nil {
-		until = " until " + h.Spec.Until.UTC().Format(time.RFC3339)
+		until = " until " + text.Timestamp(h.Spec.Until)
 	}
 	return fmt.Sprintf("Hold %s/%s %s%s: %s", h.Namespace, h.Name, what, until, text.Shorten(h.Spec.Reason, recovery.MaxWaiting))
 }

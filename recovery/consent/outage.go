@@ -2,11 +2,11 @@ package consent
 
 import (
 	"fmt"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -26,7 +26,7 @@ func OutageOver(request *v1beta1.RecoveryRunSpec, policy *v1beta1.FailoverPolicy
 	case outage == nil || outage.ClusterUID != request.Expect.ClusterUID || !outage.Since.Equal(&p.OutageSince):
 		return fmt.Sprintf("FailoverPolicy %s no longer reports the outage", policy.Name)
 	case outage.OverAt != nil:
-		return fmt.Sprintf("FailoverPolicy %s reports that the outage ended at %s", policy.Name, outage.OverAt.UTC().Format(time.RFC3339))
+		return fmt.Sprintf("FailoverPolicy %s reports that the outage ended at %s", policy.Name, text.Timestamp(outage.OverAt))
 	}
 	// The breaker may have opened since the run was requested. An approver can override it.
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionArmed)

@@ -58,7 +58,7 @@ func bySlotWait(a, b recovery.Budget) int { return cmp.Compare(SlotWait(a.Budget
 func awaitSlot(o recovery.Observation, b recovery.Budget) recovery.Decision {
 	limit, why, again := SlotWait(b.Budget), b.Full, slotAgain
 	if !b.FreeAt.IsZero() {
-		why += "; the next slot is free at " + b.FreeAt.UTC().Format(time.RFC3339)
+		why += "; the next slot is free at " + text.Timestamp(b.FreeAt)
 		again = min(again, max(b.FreeAt.Sub(o.Now), time.Second))
 	}
 	slot := fmt.Sprintf("a slot of TeardownBudget %s: %s", b.Budget.Name, why)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/utils/ptr"
@@ -129,7 +128,7 @@ func (s Statement) aboutProof() string {
 	if s.Proof == nil {
 		return "Its plan has never been proven by a rebuild or drill."
 	}
-	return fmt.Sprintf("Its plan was last proven at %s, by run %s.", s.Proof.FinishedAt.UTC().Format(time.RFC3339), s.Proof.Name)
+	return fmt.Sprintf("Its plan was last proven at %s, by run %s.", text.Timestamp(s.Proof.FinishedAt), s.Proof.Name)
 }
 
 func (s Statement) aboutVolumes() (lines []string) {

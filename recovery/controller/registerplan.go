@@ -53,7 +53,7 @@ func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config
 			"When the repository is clean: refloat cluster release %[1]s",
 			plan.Name)
 	}
-	r := &Registrar{access: a, management: management, plan: plan, again: a.Clock.Now().UTC().Format(time.RFC3339), post: httpclient.Post}
+	r := &Registrar{access: a, management: management, plan: plan, again: text.Timestamp(a.Clock.Now()), post: httpclient.Post}
 	var err error
 	if r.workload, r.cluster, err = a.Live(ctx, plan); err != nil {
 		return nil, err

@@ -123,7 +123,7 @@ func (r releaser) register(ctx context.Context, plan *v1beta1.RecoveryPlan, rele
 		return err
 	}
 	registrar.post = r.post
-	registrar.again = releasedAt.UTC().Format(time.RFC3339) // all attempts are one registration
+	registrar.again = text.Timestamp(releasedAt) // all attempts are one registration
 	for _, h := range plan.Spec.Hubs {
 		h.Timeout.Duration = min(cmp.Or(h.Timeout.Duration, releaseHubLimit), releaseHubLimit)
 		if _, err := registrar.Register(ctx, h, func(string) {}); err != nil && failed == nil {

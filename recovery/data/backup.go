@@ -162,7 +162,7 @@ func (c *Cluster) backUp(ctx context.Context, s *source, volumes []*volume, o Ba
 	case len(missing) > 0:
 		return none, s.failf("backup %s is complete, but lacks the data of %s", name, some(missing))
 	case taken.Expires != nil && taken.Expires.Time.Before(o.NeededAt):
-		return none, s.failf("backup %s expires at %s, before the next cluster can restore it", name, taken.Expires.UTC().Format(time.RFC3339))
+		return none, s.failf("backup %s expires at %s, before the next cluster can restore it", name, text.Timestamp(taken.Expires))
 	case len(taken.Saved) > maxSaved:
 		return none, s.failf("the description of backup %s has more than %d KiB", name, maxSaved>>10)
 	}

@@ -174,7 +174,7 @@ func notStarted(o recovery.Observation) *recovery.Fault {
 	}
 	return recovery.Faultf(v1beta1.ReasonNotStarted,
 		"the run could not start by %s, the latest time that schedule %s allows; %s",
-		by.StartBy.UTC().Format(time.RFC3339), by.Name, waited)
+		text.Timestamp(by.StartBy), by.Name, waited)
 }
 
 // latestStart returns the latest start that the schedule allows. Without one it is a day after the

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/refloat-dev/refloat/internal/deadline"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // DefaultMaxUnhealthy is how many watched clusters may look dead at once by default.
@@ -78,7 +79,7 @@ func (b Breaker) Next(fleet Fleet, most intstr.IntOrString, now time.Time) Break
 		b.Calm = now
 	}
 	if now.Before(b.Calm.Add(thawAfter)) {
-		until := b.Calm.Add(thawAfter).UTC().Format(time.RFC3339)
+		until := text.Timestamp(b.Calm.Add(thawAfter))
 		b.Why = fmt.Sprintf("too many clusters looked dead at once; no runs are started before %s", until)
 		return b
 	}

@@ -2,11 +2,11 @@ package detect
 
 import (
 	"fmt"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // healthy returns the ClusterHealthy condition.
@@ -45,7 +45,7 @@ func armed(o Observation, outage *v1beta1.Outage, dead bool) metav1.Condition {
 	case c.Reason != "":
 	case o.Now.Before(cooledDown(o)):
 		c.Reason = v1beta1.ReasonRateLimited
-		c.Message = "the policy started a run recently; the next one can start at " + cooledDown(o).UTC().Format(time.RFC3339)
+		c.Message = "the policy started a run recently; the next one can start at " + text.Timestamp(cooledDown(o))
 	default:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1beta1.ReasonWatching, "an outage starts a run"
 	}

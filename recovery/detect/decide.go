@@ -235,7 +235,7 @@ func decideDuringOutage(o Observation, outage *v1beta1.Outage, v Verdict, d Deci
 		return d
 	}
 	d.Action = Request
-	d.Message = fmt.Sprintf("dead since %s: %s", outage.Since.UTC().Format(time.RFC3339), Summarize(o.Samples))
+	d.Message = fmt.Sprintf("dead since %s: %s", text.Timestamp(outage.Since), Summarize(o.Samples))
 	return d
 }
 
@@ -260,7 +260,7 @@ func isOver(o Observation, outage *v1beta1.Outage, v Verdict, d *Decision) strin
 		d.Again = deadline.Earlier(d.Again, at)
 		return ""
 	}
-	return fmt.Sprintf("the cluster has answered again since %s", v.Since.UTC().Format(time.RFC3339))
+	return fmt.Sprintf("the cluster has answered again since %s", text.Timestamp(v.Since))
 }
 
 // untouchedCooldown follows a run that changed nothing, because the cluster recovered in time. It
@@ -288,14 +288,14 @@ func cooledDown(o Observation) time.Time {
 func Summarize(samples []Sample) string {
 	parts := make([]string, 0, len(samples))
 	for _, s := range samples {
-		text := fmt.Sprintf("%s is %s", s.Name, s.State)
+		line := fmt.Sprintf("%s is %s", s.Name, s.State)
 		if !s.Since.IsZero() {
-			text += " since " + s.Since.UTC().Format(time.RFC3339)
+			line += " since " + text.Timestamp(s.Since)
 		}
 		if s.Message != "" {
-			text += ": " + s.Message
+			line += ": " + s.Message
 		}
-		parts = append(parts, text)
+		parts = append(parts, line)
 	}
 	return Clip(strings.Join(parts, "; "))
 }

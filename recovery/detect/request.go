@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // RunFor returns the run for the current outage, with the evidence.
@@ -27,7 +28,7 @@ func RunFor(o Observation, plan *v1beta1.RecoveryPlan, reason string) *v1beta1.R
 		},
 	}
 	for _, s := range Evidence(o) {
-		line := fmt.Sprintf("Signal %s was %s since %s", s.Name, s.State, s.Since.UTC().Format(time.RFC3339))
+		line := fmt.Sprintf("Signal %s was %s since %s", s.Name, s.State, text.Timestamp(s.Since))
 		if s.Message != "" {
 			line += ": " + s.Message
 		}

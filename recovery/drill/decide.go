@@ -5,9 +5,9 @@ package drill
 import (
 	"cmp"
 	"fmt"
-	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -94,7 +94,7 @@ func Keep(o recovery.Observation) recovery.Decision {
 	default:
 		return recovery.Decision{
 			Action: recovery.Wait, Reason: v1beta1.ReasonKept, Until: until, Again: until.Sub(o.Now),
-			Waiting: fmt.Sprintf("the end of --keep at %s, to delete Cluster %s", until.UTC().Format(time.RFC3339), name),
+			Waiting: fmt.Sprintf("the end of --keep at %s, to delete Cluster %s", text.Timestamp(until), name),
 		}
 	}
 	return recovery.Decision{Action: recovery.Advance, Message: over}

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Mark records that nothing of a plan is trusted since a time. replacement is the name of the next
@@ -69,7 +70,7 @@ func (k Keeper) hasPointBefore(ctx context.Context, plan string, id ID, since ti
 	}
 	return fmt.Errorf("plan %s has no recovery point from before %s, so nothing was changed; its oldest is from %s. "+
 		"Until you know what to trust, put a Hold on the plan, so that no run deletes the cluster",
-		plan, since.UTC().Format(time.RFC3339), entries[len(entries)-1].Time.UTC().Format(time.RFC3339))
+		plan, text.Timestamp(since), text.Timestamp(entries[len(entries)-1].Time))
 }
 
 // Unmark removes the mark of a plan from the records of both clusters. That of the plan's own cluster comes last, so the

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Report is the final report of a run. Each is one file that names the plan's report before it, so that a
@@ -137,7 +139,7 @@ func (l *Library) reportsOfPlan(ctx context.Context, files []fileName, q ReportQ
 		}
 		if previous, ok := parseFileName(reportPrefix, r.Previous); ok && previous.time >= stamp(q.Since) && !slices.Contains(files, previous) {
 			problems = append(problems, fmt.Errorf("%s: %w. It is the report of plan %s before the one of %s",
-				l.files.Address(r.Previous), errMissing, r.Plan, r.FinishedAt.UTC().Format(time.RFC3339)))
+				l.files.Address(r.Previous), errMissing, r.Plan, text.Timestamp(r.FinishedAt)))
 		}
 		if !r.FinishedAt.Before(q.Since) {
 			reports = append(reports, r.Report)

@@ -32,7 +32,7 @@ func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 	if r.Waves == nil {
 		r.Waves = []Wave{}
 	}
-	unsure := s.Failure != nil && (s.Failure.Phase == v1beta1.PhaseTeardown || s.Failure.Phase == v1beta1.PhaseFence)
+	unsure := s.Failure != nil && recovery.Deletes(s.Failure.Phase)
 	if recovery.DeletionRequested(run) && !unsure {
 		r.Deleted = s.Deletion.Objects
 	}

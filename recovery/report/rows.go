@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Row is one fact about a run. Text, Markdown and HTML show the same rows.
@@ -192,7 +193,7 @@ func timestamp(t *time.Time) string {
 	if t == nil {
 		return ""
 	}
-	return t.UTC().Format(time.RFC3339)
+	return text.Timestamp(t)
 }
 
 func apiTimestamp(t *metav1.Time) string {

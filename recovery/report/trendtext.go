@@ -7,9 +7,9 @@ import (
 	"io"
 	"slices"
 	"text/tabwriter"
-	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // WriteText writes the runs as a table, the newest first, and how the recovery time changed.
@@ -36,7 +36,7 @@ func (t *Trend) writeText(w *bytes.Buffer) {
 			}
 			objective = Seconds(p.ObjectiveSeconds) + result
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", p.Run, p.Operation, p.FinishedAt.UTC().Format(time.RFC3339), p.How(), took, objective)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", p.Run, p.Operation, text.Timestamp(p.FinishedAt), p.How(), took, objective)
 	}
 	_ = table.Flush() // a bytes.Buffer never fails
 	if t.Measured == 0 {

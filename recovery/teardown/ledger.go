@@ -42,7 +42,7 @@ func RecordLedger(run *v1beta1.RecoveryRun, seen *v1beta1.OutsideLedger, now tim
 		end(record, outcome, message, now)
 		run.Status.Deletion.Drain = record
 	}
-	at := seen.SeenAt.UTC().Format(time.RFC3339)
+	at := text.Timestamp(seen.SeenAt)
 	record.Found, record.LeftCount, record.Left = seen.Count, seen.Count, nil
 	for _, resource := range seen.Resources {
 		resource.Why = "the cluster was not drained, and still used it at " + at

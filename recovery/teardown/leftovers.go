@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/teardown/drain"
@@ -78,7 +79,7 @@ func Collide(left []v1beta1.RecordedLeftover, state []manifests.Object, waivers 
 		for _, i := range asking {
 			if w := drain.Asks(wants[i], l.Kind, l.ID); w != nil {
 				out = append(out, fmt.Sprintf("%s %s may still be in use by %s of a deleted Cluster (run %s, %s), but %s (%s) requests it in %s",
-					l.Kind, l.ID, l.Object, l.Run, l.LeftAt.UTC().Format(time.RFC3339), state[i].ID(), state[i].Origin, w.Field))
+					l.Kind, l.ID, l.Object, l.Run, text.Timestamp(l.LeftAt), state[i].ID(), state[i].Origin, w.Field))
 			}
 		}
 	}

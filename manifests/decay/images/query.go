@@ -14,6 +14,7 @@ import (
 	"oras.land/oras-go/v2/registry/remote/auth"
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // Query configures Registries.Check.
@@ -168,10 +169,7 @@ func (w *wanted) place(nodes []Platform) {
 }
 
 func namesOf(platforms []Platform) string {
-	var names []string
-	for _, p := range platforms {
-		names = append(names, p.String())
-	}
+	names := manifests.Lines(platforms)
 	return cmp.Or(strings.Join(names, ", "), Platform{}.String())
 }
 

@@ -114,7 +114,7 @@ func (x *expansion) track(o manifests.Object) {
 	method, name := x.settings.TrackingMethod, x.instance()
 	if method == trackLabel || method == trackBoth {
 		value := strings.TrimRight(short(name, 63), "-_.")
-		render.SetMetadata(o, map[string]string{x.settings.instanceLabel(): value}, nil)
+		render.SetMetadata(o, map[string]string{x.settings.InstanceLabel(): value}, nil)
 	}
 	if method == trackLabel {
 		return

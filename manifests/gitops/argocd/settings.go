@@ -71,7 +71,8 @@ type Cluster struct {
 
 func (s *Settings) controllerNamespace() string { return cmp.Or(s.Namespace, "argocd") }
 
-func (s *Settings) instanceLabel() string {
+// InstanceLabel returns InstanceLabelKey or its default.
+func (s *Settings) InstanceLabel() string {
 	return cmp.Or(s.InstanceLabelKey, "app.kubernetes.io/instance")
 }
 

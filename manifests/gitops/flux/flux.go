@@ -326,5 +326,5 @@ func (r *reader) id(gk schema.GroupKind, namespace, name string) manifests.ID {
 	if namespace == "" {
 		namespace = r.def.GetNamespace()
 	}
-	return manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: namespace, Name: name}
+	return manifests.NewID(gk, namespace, name)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -35,7 +36,7 @@ func (w Waiver) pattern() string {
 func (j *judge) excuse(i Item) string {
 	for _, w := range j.Waivers {
 		if j.Now.Before(w.Until) && w.covers(i) {
-			return fmt.Sprintf("waived until %s: %s", w.Until.UTC().Format(time.RFC3339), bounded(w.Reason))
+			return fmt.Sprintf("waived until %s: %s", text.Timestamp(w.Until), bounded(w.Reason))
 		}
 	}
 	return ""
@@ -46,7 +47,7 @@ func (j *judge) expired() []string {
 	var out []string
 	for _, w := range j.Waivers {
 		if !j.Now.Before(w.Until) && slices.ContainsFunc(j.preview.Lost, func(i Item) bool { return i.Counts() && w.covers(i) }) {
-			out = append(out, fmt.Sprintf("the waiver of %s expired at %s", w.pattern(), w.Until.UTC().Format(time.RFC3339)))
+			out = append(out, fmt.Sprintf("the waiver of %s expired at %s", w.pattern(), text.Timestamp(w.Until)))
 		}
 	}
 	return out

@@ -30,7 +30,7 @@ func (m *Manifests) Isolated(endpoint string) error {
 				"remove the Secret, and Cluster API creates a new one", purpose)
 		}
 		for _, host := range hosts {
-			if holds(src.Object.Object, host, src.Object.GetKind() == "Secret") {
+			if Mentions(src.Object, host) {
 				return src.Errorf("contains %s, the address of the live cluster's API server, which a drill must not use. %s", host, giveAnother(host))
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"io"
 	"regexp"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -22,7 +23,7 @@ var pageText string
 var style string
 
 var pageFuncs = template.FuncMap{
-	"times": times, "day": verdict.Day, "stamp": stamp, "seconds": report.Seconds, "clip": clip, "px": px,
+	"times": times, "day": verdict.Day, "stamp": text.Timestamp, "seconds": report.Seconds, "clip": clip, "px": px,
 	"partName": partName, "partClass": partClass, "changes": changes,
 }
 

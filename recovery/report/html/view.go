@@ -6,7 +6,6 @@ import (
 	"html/template"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -133,7 +132,5 @@ func partClass(p report.Part) string {
 	}
 	return "other"
 }
-
-func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
 func clip(s string) string { return text.Shorten(s, maxText) }
