@@ -140,7 +140,7 @@ const (
 	// EventFellBack means that a run uses a recovery point, because it cannot use the current commit.
 	EventFellBack EventType = "FellBack"
 	// EventUnrecoverable means that the cluster of a plan could not be rebuilt from its current commit, or that
-	// a failover policy names a plan that does not exist.
+	// the plan in spec.planRef of a failover policy does not exist.
 	EventUnrecoverable EventType = "Unrecoverable"
 	// EventRebuildLate means that a cluster is not ready in time, or a schedule missed its rebuild.
 	EventRebuildLate EventType = "RebuildLate"

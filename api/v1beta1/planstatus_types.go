@@ -65,7 +65,7 @@ func (s *RecoveryPlanStatus) LastProof() *LastRun {
 // LastTest returns the last run that proves the plan, or a later drill that failed; nil if there was neither.
 func (s *RecoveryPlanStatus) LastTest() *LastRun {
 	for i, run := range s.LastRuns {
-		if run.Proves || run.Operation == OperationDrill {
+		if run.Proves || run.Operation == OperationDrill && run.Result == ResultFailed {
 			return &s.LastRuns[i]
 		}
 	}

@@ -55,6 +55,9 @@ func requireUnambiguous(ctx context.Context, c client.Reader, key client.ObjectK
 		}
 		return nil
 	}
+	if found.Spec.PlanRef.Name != key.Name {
+		return usageError("run %s is the failover of another plan. If you mean it, name the run", found.Name)
+	}
 	runs, err := runsOfPlan(ctx, c, key)
 	if err != nil {
 		return err

@@ -104,4 +104,7 @@ func TestFindRun(t *testing.T) {
 			t.Errorf("%+v: %+v, %v", test, found, err)
 		}
 	}
+	if requireUnambiguous(t.Context(), c, client.ObjectKey{Namespace: "fleet", Name: "standby"}, over) == nil {
+		t.Error("the name of the standby answers the failover of the primary")
+	}
 }

@@ -32,7 +32,7 @@ func pointStored(ctx context.Context, s *Subject) []Finding {
 		scope, m = scope.Outgoing(), nil
 	}
 	err := s.ensurePoint(bounded, scope, m)
-	if _, ok := errors.AsType[access.RecordError](err); ok {
+	if _, ok := errors.AsType[access.RecordError](err); ok && bounded.Err() == nil {
 		return failure(err) // the preflight tries again
 	}
 	if err != nil {

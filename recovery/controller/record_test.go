@@ -61,6 +61,9 @@ func TestRecordLosesAFailover(t *testing.T) {
 			damage(w)
 
 			w.requestFor("other", "down", v1beta1.OperationTeardown)
+			w.revise("down", func(s *v1beta1.RecoveryRunSpec) {
+				s.Overrides = append(s.Overrides, v1beta1.OverrideUnrecoverable) // a lost record is also a blocker
+			})
 			w.failsWith("down", "ActiveConflict", "is active for another plan")
 			var message string
 			for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationFailover, v1beta1.OperationFailback} {

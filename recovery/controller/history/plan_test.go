@@ -58,6 +58,7 @@ func TestLastProof(t *testing.T) {
 		{v1beta1.OperationDrill, &v1beta1.Failure{Reason: v1beta1.ReasonCancelled}, "Drill Interrupted false;Rebuild Succeeded true;"},
 		{v1beta1.OperationDrill, &v1beta1.Failure{}, "Drill Failed false;Rebuild Succeeded true;"},
 		{v1beta1.OperationTeardown, nil, "Teardown Succeeded false;Drill Failed false;Rebuild Succeeded true;"},
+		{v1beta1.OperationDrill, &v1beta1.Failure{Reason: v1beta1.ReasonCancelled}, "Drill Interrupted false;Drill Failed false;Rebuild Succeeded true;"},
 	} {
 		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: step.operation}}
 		run.Status = v1beta1.RecoveryRunStatus{FinishedAt: &metav1.MicroTime{}, Pinned: &v1beta1.PinnedInputs{}, Failure: step.failure}
