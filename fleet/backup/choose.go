@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -73,7 +74,7 @@ func ours(o *object) bool { return kindOf(o).Group == v1beta1.GroupVersion.Group
 func holdsData(o *object) bool { return kindOf(o) == secretKind || kindOf(o) == configMapKind }
 
 func keyOf(o *object) types.NamespacedName {
-	return types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetName()}
+	return client.ObjectKeyFromObject(o)
 }
 
 // nameOf returns the name of an object for messages.

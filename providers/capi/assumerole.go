@@ -157,7 +157,7 @@ func (l *tokenIssuer) await(ctx context.Context, limited *rest.Config) error {
 func (l *tokenIssuer) Token() (*oauth2.Token, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), probeTimeout)
 	defer cancel()
-	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: ptr.To(int64(l.life / time.Second))}}
+	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(l.life / time.Second))}}
 	asked := l.now()
 	var answer *authenticationv1.TokenRequest
 	// The client itself retries only reads when a connection breaks. A token request changes

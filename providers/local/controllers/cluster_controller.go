@@ -98,7 +98,7 @@ func (r *clusterReconciler) normal(
 		facts.kubeconfig = conditions.IsTrue(controlPlane, controlplanev1.KubeconfigAvailableCondition)
 	}
 	if facts.provisioned() {
-		local.Status.Initialization.Provisioned = ptr.To(true)
+		local.Status.Initialization.Provisioned = new(true)
 	}
 	local.Status.FailureDomains = failureDomains(local.Spec.FailureDomains)
 	local.Status.Nodes = &infrav1.NodesStatus{Desired: local.NodeCount(), Ready: int32(facts.seen.Nodes.Ready)} //nolint:gosec // at most 1000

@@ -100,7 +100,7 @@ func (r *controlPlaneReconciler) normal(
 	containers bool,
 	key types.NamespacedName,
 ) (reconcile.Result, error) {
-	controlPlane.Status.ExternalManagedControlPlane = ptr.To(true)
+	controlPlane.Status.ExternalManagedControlPlane = new(true)
 	seen := r.planes.Observe(key)
 	if refused := obstacle(endpoint, seen.Served, controlPlane.Spec.Version, r.version); refused != nil {
 		conditions.Set(controlPlane, *refused)
@@ -135,7 +135,7 @@ func (r *controlPlaneReconciler) normal(
 func (r *controlPlaneReconciler) report(controlPlane *controlplanev1.LocalControlPlane, seen fleet.Observation) {
 	initialized := ptr.Deref(controlPlane.Status.Initialization.ControlPlaneInitialized, false)
 	if seen.Healthy() {
-		controlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+		controlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
 		controlPlane.Status.Versions = []clusterv1.StatusVersion{{Version: r.version}}
 	}
 	// After a restart of this program, running control planes are adopted. Keep the old condition

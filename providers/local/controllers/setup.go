@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/clock"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/predicates"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -99,7 +98,7 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 func (o Options) controller() controller.Options {
 	return controller.Options{
 		MaxConcurrentReconciles: 10,
-		SkipNameValidation:      ptr.To(o.SkipNameValidation),
+		SkipNameValidation:      new(o.SkipNameValidation),
 	}
 }
 

@@ -15,7 +15,6 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
-	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -211,7 +210,7 @@ func unlimited(config *rest.Config) *rest.Config {
 // keepLease renews a Lease, because an API server without etcd still answers some reads.
 func (a *APIServer) keepLease(ctx context.Context) error {
 	leases := a.limited.CoordinationV1().Leases(metav1.NamespaceSystem)
-	renewed := ptr.To(metav1.NewMicroTime(a.Clock.Now()))
+	renewed := new(metav1.NewMicroTime(a.Clock.Now()))
 	patch := fmt.Appendf(nil, `{"spec":{"renewTime":%q,"holderIdentity":%q}}`, renewed.UTC().Format(metav1.RFC3339Micro), leaseHolder)
 	_, err := leases.Patch(ctx, capi.ProbeLease, types.MergePatchType, patch, metav1.PatchOptions{})
 	if !apierrors.IsNotFound(err) {
@@ -219,7 +218,7 @@ func (a *APIServer) keepLease(ctx context.Context) error {
 	}
 	lease := &coordinationv1.Lease{
 		ObjectMeta: metav1.ObjectMeta{Name: capi.ProbeLease, Labels: map[string]string{keys.LabelAccess: "true"}},
-		Spec:       coordinationv1.LeaseSpec{RenewTime: renewed, HolderIdentity: ptr.To(leaseHolder)},
+		Spec:       coordinationv1.LeaseSpec{RenewTime: renewed, HolderIdentity: new(leaseHolder)},
 	}
 	_, err = leases.Create(ctx, lease, metav1.CreateOptions{})
 	if apierrors.IsAlreadyExists(err) {

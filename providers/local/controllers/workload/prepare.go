@@ -10,7 +10,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -73,8 +72,8 @@ func storageClasses() []*storagev1.StorageClass {
 				Labels: map[string]string{keys.LabelSimulated: api.SimulatedValue},
 			},
 			Provisioner:       Provisioner,
-			ReclaimPolicy:     ptr.To(corev1.PersistentVolumeReclaimDelete),
-			VolumeBindingMode: ptr.To(mode),
+			ReclaimPolicy:     new(corev1.PersistentVolumeReclaimDelete),
+			VolumeBindingMode: new(mode),
 		}
 	}
 	standard := class(DefaultStorageClass, storagev1.VolumeBindingWaitForFirstConsumer)
