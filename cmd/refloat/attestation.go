@@ -16,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
-func newCheckAttestationCommand(t terminal) *cobra.Command {
+func newCheckAttestationCommand(env terminal) *cobra.Command {
 	var output outputFormat
 	var key string
 	cmd := &cobra.Command{
@@ -32,12 +32,12 @@ run did not succeed; 2 wrong usage, or the file is not an attestation.`,
 			if err != nil {
 				return err
 			}
-			say(t.Err, "the signature is valid for the key in %s", key)
-			if err := reportFormat(output).write(t.Out, r); err != nil {
+			env.say("the signature is valid for the key in %s", key)
+			if err := reportFormat(output).write(env.Out, r); err != nil {
 				return err
 			}
 			if r.Result != v1beta1.ResultSucceeded {
-				return &exitError{code: exitFailed}
+				return errFailed
 			}
 			return nil
 		},

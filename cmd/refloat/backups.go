@@ -11,7 +11,7 @@ import (
 const backupTargets = `A target is a directory or s3://BUCKET/PREFIX. The credentials for S3 come from the environment
 variables of AWS, or from the role of the pod or machine. For other servers, set AWS_ENDPOINT_URL.`
 
-func newListBackupsCommand(t terminal) *cobra.Command {
+func newListBackupsCommand(env terminal) *cobra.Command {
 	return &cobra.Command{
 		Use:   "list TARGET",
 		Short: "List the backups in a target",
@@ -30,10 +30,10 @@ the management cluster. 'refloat management restore' accepts each address. Needs
 				return fmt.Errorf("list the backups: %w", err)
 			}
 			if len(entries) == 0 {
-				say(t.Err, "%s has no backups", s.Address(""))
+				env.say("%s has no backups", s.Address(""))
 			}
 			for _, e := range entries {
-				say(t.Out, "%s", s.Address(e.Name))
+				env.print("%s", s.Address(e.Name))
 			}
 			return nil
 		},

@@ -15,12 +15,12 @@ import (
 )
 
 // compareBaseline compares the clusters of the namespace with the manifests that they share.
-func (o *verifyOptions) compareBaseline(ctx context.Context, t terminal, a *access, names []string) error {
+func (o *verifyOptions) compareBaseline(ctx context.Context, env terminal, names []string) error {
 	allowed, err := o.allowed()
 	if err != nil {
 		return err
 	}
-	c, e, namespace, err := connectWithEngine(a)
+	c, e, namespace, err := connectWithEngine(env)
 	if err != nil {
 		return err
 	}
@@ -42,19 +42,19 @@ func (o *verifyOptions) compareBaseline(ctx context.Context, t terminal, a *acce
 	}
 	switch o.output.outputFormat {
 	case "":
-		err = baseline.WriteText(t.Out, r)
+		err = baseline.WriteText(env.Out, r)
 	case "html":
-		err = baseline.WriteHTML(t.Out, r, time.Now())
+		err = baseline.WriteHTML(env.Out, r, time.Now())
 	default:
-		err = o.output.write(t.Out, r)
+		err = o.output.write(env.Out, r)
 	}
 	switch {
 	case err != nil || r.Result == baseline.Matches:
 		return err
 	case r.Result == baseline.Differs:
-		return &exitError{code: exitFailed}
+		return errFailed
 	}
-	return &exitError{code: exitUnknown}
+	return errUnknown
 }
 
 // allowed returns the allowed differences.

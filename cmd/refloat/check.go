@@ -30,7 +30,7 @@ type checkOptions struct {
 	output  outputFormat
 }
 
-func newCheckCommand(t terminal, a *access) *cobra.Command {
+func newCheckCommand(env terminal) *cobra.Command {
 	o := &checkOptions{}
 	cmd := &cobra.Command{
 		Use: "check PLAN", Short: "Check whether a cluster can be rebuilt",
@@ -40,8 +40,8 @@ check and waits for it.
 
 Exit codes: 0 it can be rebuilt; 1 it cannot; 2 wrong usage; 3 unknown.`,
 		Args: oneArg("the name of a plan. List plans: refloat get plans"),
-		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
-			err := checkPlan(ctx, t, c, key, o)
+		RunE: env.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			err := checkPlan(ctx, env, c, key, o)
 			var exit *exitError
 			if err != nil && !errors.As(err, &exit) {
 				return &exitError{code: exitUnknown, err: err} // 1 means that it cannot be rebuilt
@@ -55,22 +55,22 @@ Exit codes: 0 it can be rebuilt; 1 it cannot; 2 wrong usage; 3 unknown.`,
 	return cmd
 }
 
-func checkPlan(ctx context.Context, t terminal, c client.WithWatch, key client.ObjectKey, o *checkOptions) error {
+func checkPlan(ctx context.Context, env terminal, c client.WithWatch, key client.ObjectKey, o *checkOptions) error {
 	plan, err := findPlan(ctx, c, key.Namespace, key.Name)
 	if err != nil {
 		return err
 	}
 	if o.now {
-		say(t.Err, "waiting for the controller to check plan %s; a run of the plan comes first", plan.Name)
+		env.say("waiting for the controller to check plan %s; a run of the plan comes first", plan.Name)
 		if plan, err = checkNow(ctx, c, plan, o.timeout); err != nil {
 			return err
 		}
 	}
 	answer := checkAnswerOf(plan, time.Now())
 	if o.output.structured() {
-		err = o.output.write(t.Out, answer)
+		err = o.output.write(env.Out, answer)
 	} else {
-		err = answer.print(t.Out)
+		err = answer.print(env.Out)
 	}
 	if err != nil {
 		return err
@@ -79,9 +79,9 @@ func checkPlan(ctx context.Context, t terminal, c client.WithWatch, key client.O
 	case metav1.ConditionTrue:
 		return nil
 	case metav1.ConditionFalse:
-		return &exitError{code: exitFailed}
+		return errFailed
 	}
-	return &exitError{code: exitUnknown}
+	return errUnknown
 }
 
 // checkNow requests a check and waits for the result.

@@ -16,7 +16,7 @@ import (
 
 // completeName completes the first argument of a command with names from the management cluster.
 // The usage line shows which kind of object the argument is.
-func completeName(cmd *cobra.Command, a *access) {
+func completeName(cmd *cobra.Command, env terminal) {
 	words := strings.Fields(cmd.Use)
 	if len(words) < 2 {
 		return
@@ -35,7 +35,7 @@ func completeName(cmd *cobra.Command, a *access) {
 		}
 		var names []string
 		for _, kind := range kinds {
-			names = append(names, namesOf(cmd.Context(), a, lists[kind])...)
+			names = append(names, namesOf(cmd.Context(), env, lists[kind])...)
 		}
 		return names, cobra.ShellCompDirectiveNoFileComp
 	}
@@ -43,11 +43,11 @@ func completeName(cmd *cobra.Command, a *access) {
 
 // namesOf returns the names of the objects in the namespace, or none if the management cluster does
 // not answer at once.
-func namesOf(ctx context.Context, a *access, list client.ObjectList) []string {
+func namesOf(ctx context.Context, env terminal, list client.ObjectList) []string {
 	const completionTimeout, most = 2 * time.Second, 500
 	ctx, cancel := context.WithTimeout(ctx, completionTimeout)
 	defer cancel()
-	c, namespace, err := a.connect()
+	c, namespace, err := env.connect()
 	if err != nil || c.List(ctx, list, client.InNamespace(namespace), client.Limit(most)) != nil {
 		return nil
 	}

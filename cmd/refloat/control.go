@@ -20,13 +20,13 @@ import (
 const whichRun = "the name of a run. List runs: refloat get runs"
 
 // approverCommand returns a command that answers a run that waits for approval. It also takes the name of the plan.
-func approverCommand(t terminal, a *access, use, short, long string,
+func approverCommand(env terminal, use, short, long string,
 	answer func(context.Context, client.Client, *v1beta1.RecoveryRun) (*v1beta1.RunApproval, error),
 ) *cobra.Command {
 	return &cobra.Command{
 		Use: use + " RUN|PLAN", Short: short, Long: long, Args: oneArg(whichRunOrPlan),
-		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
-			run, err := findRun(ctx, t, c, key, false)
+		RunE: env.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			run, err := findRun(ctx, env, c, key, false)
 			if err == nil {
 				err = requireUnambiguous(ctx, c, key, run)
 			}
@@ -40,7 +40,7 @@ func approverCommand(t terminal, a *access, use, short, long string,
 			if err != nil {
 				return explain(err, use+" the run")
 			}
-			_, err = fmt.Fprintf(t.Out, "runapproval/%s created\n", created.Name)
+			_, err = fmt.Fprintf(env.Out, "runapproval/%s created\n", created.Name)
 			return err
 		}),
 	}
@@ -58,10 +58,10 @@ func readRun(ctx context.Context, c client.Reader, key client.ObjectKey) (*v1bet
 	return run, nil
 }
 
-func newApproveCommand(t terminal, a *access) *cobra.Command {
+func newApproveCommand(env terminal) *cobra.Command {
 	var reason, confirmed string
 	var unfenced bool
-	cmd := approverCommand(t, a, "approve", "Approve a run",
+	cmd := approverCommand(env, "approve", "Approve a run",
 		`Approve a run that waits for a second user. The name of a plan stands for its waiting run.
 
 It shows the consequences, and asks for the name of a cluster that would be deleted.
@@ -72,14 +72,14 @@ it is stopped: two active clusters destroy data.`,
 		func(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun) (*v1beta1.RunApproval, error) {
 			consent := request.Consent{Reason: reason, Unfenced: unfenced, Expires: time.Now().Add(request.ApprovalLifetime)}
 			consent.Confirm = func(cluster string) error {
-				return confirmName(t, "the run deletes", run.Namespace, cluster, confirmed)
+				return confirmName(env, "the run deletes", run.Namespace, cluster, confirmed)
 			}
 			if recovery.AwaitedDigest(run) != "" && !unfenced {
-				say(t.Err, "%s", strings.Join(run.Status.Consequences, "\n"))
+				env.say("%s", strings.Join(run.Status.Consequences, "\n"))
 			}
 			approval, err := request.Approve(ctx, c, run, consent)
 			if err == nil {
-				say(t.Err, "%s approved the %s of cluster %s at commit %.12s. Watch: refloat run watch %s -n %s",
+				env.say("%s approved the %s of cluster %s at commit %.12s. Watch: refloat run watch %s -n %s",
 					approval.Spec.ApprovedBy, run.Spec.Operation, recovery.OutgoingSide(run).Cluster, run.Status.Pinned.Commit, run.Name, run.Namespace)
 			}
 			return approval, err
@@ -90,9 +90,9 @@ it is stopped: two active clusters destroy data.`,
 	return cmd
 }
 
-func newRejectCommand(t terminal, a *access) *cobra.Command {
+func newRejectCommand(env terminal) *cobra.Command {
 	var reason string
-	cmd := approverCommand(t, a, "reject", "Reject a run that waits for approval",
+	cmd := approverCommand(env, "reject", "Reject a run that waits for approval",
 		`Reject a run that waits for approval. The name of a plan stands for its waiting run.
 
 If a failover policy proposed the run, it starts no other one for this outage.`,
@@ -102,7 +102,7 @@ If a failover policy proposed the run, it starts no other one for this outage.`,
 			}
 			rejection, err := request.Reject(ctx, c, run, reason)
 			if err == nil {
-				say(t.Err, "%s rejected the %s of cluster %s", rejection.Spec.ApprovedBy, run.Spec.Operation, recovery.OutgoingSide(run).Cluster)
+				env.say("%s rejected the %s of cluster %s", rejection.Spec.ApprovedBy, run.Spec.Operation, recovery.OutgoingSide(run).Cluster)
 			}
 			return rejection, err
 		})
@@ -111,25 +111,25 @@ If a failover policy proposed the run, it starts no other one for this outage.`,
 	return cmd
 }
 
-func newCancelCommand(t terminal, a *access) *cobra.Command {
+func newCancelCommand(env terminal) *cobra.Command {
 	var reason string
 	cmd := &cobra.Command{
 		Use: "cancel RUN --reason WHY", Short: "Cancel a run", Args: oneArg(whichRun),
 		Long: `Cancel a run. A deletion that has started continues, applied objects stay, and a drill
 deletes its temporary cluster. A drill that only keeps its copy retains its result.`,
-		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+		RunE: env.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
 			run, err := readRun(ctx, c, key)
 			if err != nil {
 				return err
 			}
-			return cancel(ctx, t, c, run, reason)
+			return cancel(ctx, env, c, run, reason)
 		}),
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "reason, stored in the report")
 	return cmd
 }
 
-func cancel(ctx context.Context, t terminal, c client.Client, run *v1beta1.RecoveryRun, reason string) error {
+func cancel(ctx context.Context, env terminal, c client.Client, run *v1beta1.RecoveryRun, reason string) error {
 	switch {
 	case reason == "":
 		return usageError("--reason is required")
@@ -143,6 +143,6 @@ func cancel(ctx context.Context, t terminal, c client.Client, run *v1beta1.Recov
 	if err := c.Patch(ctx, run, client.MergeFrom(before)); err != nil {
 		return explain(err, "update the run")
 	}
-	_, err := fmt.Fprintf(t.Out, "recoveryrun/%s cancelled\n", run.Name)
+	_, err := fmt.Fprintf(env.Out, "recoveryrun/%s cancelled\n", run.Name)
 	return err
 }

@@ -63,14 +63,14 @@ type controllerOptions struct {
 	trusted     []string
 }
 
-func newControllerCommand(a *access) *cobra.Command {
+func newControllerCommand(env terminal) *cobra.Command {
 	o := &controllerOptions{}
 	cmd := &cobra.Command{
 		Use:   "controller",
 		Short: "Run the Refloat controller",
 		Long: `Run the Refloat controller. 'refloat sandbox up' starts it in a sandbox. --namespace limits
 it to the plans and runs of one namespace.`,
-		Args: noArgsOr("argument"),
+		Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if (o.partial || o.offline) && o.sandboxDir == "" {
 				return usageError("--sandbox-partial and --sandbox-offline require --sandbox-dir")
@@ -78,8 +78,8 @@ it to the plans and runs of one namespace.`,
 			if err := checkRole(o.role); err != nil {
 				return err
 			}
-			o.only = a.namespace
-			return runController(cmd.Context(), a, o)
+			o.only = env.namespace
+			return runController(cmd.Context(), env, o)
 		},
 	}
 	flags := cmd.Flags()
@@ -107,7 +107,7 @@ it to the plans and runs of one namespace.`,
 	return cmd
 }
 
-func runController(ctx context.Context, a *access, o *controllerOptions) error {
+func runController(ctx context.Context, env terminal, o *controllerOptions) error {
 	demand, err := o.approval.demand()
 	if err != nil {
 		return err
@@ -116,11 +116,11 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	if err != nil {
 		return err
 	}
-	own, err := o.config(a)
+	own, err := o.config(env)
 	if err != nil {
 		return err
 	}
-	if err := o.election(a); err != nil {
+	if err := o.election(env); err != nil {
 		return err
 	}
 	points, err := o.store.open(ctx, log, o.sandboxDir)
@@ -208,9 +208,9 @@ func (o *controllerOptions) system() string {
 	return o.accountsIn
 }
 
-func (o *controllerOptions) config(a *access) (*rest.Config, error) {
+func (o *controllerOptions) config(env terminal) (*rest.Config, error) {
 	if o.sandboxDir == "" {
-		config, err := a.config()
+		config, err := env.config()
 		if err == nil {
 			config.QPS = -1 // priority and fairness of the API server limits the requests
 		}
@@ -234,7 +234,7 @@ const ownNamespace = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 
 // election sets the namespace for the Lease of the leader election: that of the accounts, of the pod or
 // of the context. Without the Lease, two controllers would take over each other's runs.
-func (o *controllerOptions) election(a *access) error {
+func (o *controllerOptions) election(env terminal) error {
 	o.elect, o.electIn = o.elect && o.sandboxDir == "", o.accountsIn
 	if o.role.IsShard() && !o.elect {
 		return usageError("--shard needs leader election, because its Lease shows that the shard has a controller")
@@ -246,7 +246,7 @@ func (o *controllerOptions) election(a *access) error {
 		o.electIn = strings.TrimSpace(string(own))
 		return nil
 	}
-	namespace, _, err := a.loader().Namespace()
+	namespace, _, err := env.loader().Namespace()
 	if err != nil {
 		return usageError("read kubeconfig: %w", err)
 	}

@@ -31,7 +31,7 @@ import (
 	"github.com/refloat-dev/refloat/try/workdir"
 )
 
-func newDemoCommand(t terminal) *cobra.Command {
+func newDemoCommand(env terminal) *cobra.Command {
 	o := &tryOptions{version: assets.AnyVersion}
 	var keep bool
 	cmd := &cobra.Command{
@@ -61,7 +61,7 @@ end; 5 the drill missed its objective.`,
 			return o.lint.checkSecrets()
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.inWorkDir(cmd.Context(), t, func(ctx context.Context, r *tryCall) error {
+			return o.inWorkDir(cmd.Context(), env, func(ctx context.Context, r *tryCall) error {
 				cluster, err := r.lintForDemo(ctx, args)
 				if err != nil {
 					return err
@@ -98,7 +98,7 @@ func (r *tryCall) lintForDemo(ctx context.Context, args []string) (_ *try.Cluste
 	if cluster := r.trial.Clusters[0]; cluster.Verdict != try.No {
 		return cluster, nil
 	}
-	if err := ci.Text(r.t.Err, r.trial.Clusters); err != nil {
+	if err := ci.Text(r.env.Err, r.trial.Clusters); err != nil {
 		return nil, err
 	}
 	return nil, errors.New("the demo needs a cluster that would come up. Fix the errors above, or choose another cluster with --path")
@@ -120,7 +120,7 @@ func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) err
 		return explain(err, "create the plan")
 	}
 	box := &demoSandbox{dir: workdir.Sandbox(r.trial.Work), trial: &r.trial}
-	screen := &demoScreen{t: r.t, client: c}
+	screen := &demoScreen{env: r.env, client: c}
 	results, failure := (&demo.Demo{Client: c, Plan: plan, Sandbox: box, Screen: screen, Clock: clock.RealClock{}}).Run(ctx)
 	screen.clear()
 	if ctx.Err() != nil {
@@ -129,15 +129,15 @@ func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) err
 	if failure = errors.Join(failure, r.showResults(ctx, c, cluster, results)); failure == nil {
 		failure = outcome(results[len(results)-1].Run)
 	} else {
-		say(r.t.Err, "refloat: %v", failure) // now, because the sandbox may stay for a long time
-		failure = &exitError{code: exitFailed}
+		r.env.say("refloat: %v", failure) // now, because the sandbox may stay for a long time
+		failure = errFailed
 	}
 	if !keep {
 		return failure
 	}
 	kubeconfig := sandbox.Kubeconfig(box.dir)
-	say(r.t.Err, "\nThe sandbox runs until you press Ctrl-C. To use it in another terminal: export KUBECONFIG=%s", kubeconfig)
-	return cmp.Or(serveUI(ctx, r.t, &access{kubeconfig: kubeconfig}, false), failure)
+	r.env.say("\nThe sandbox runs until you press Ctrl-C. To use it in another terminal: export KUBECONFIG=%s", kubeconfig)
+	return cmp.Or(serveUI(ctx, r.env, false), failure)
 }
 
 // prepareHelper spares a run the wait for refloat-helper, which the time limit of its preflight would end.
@@ -158,12 +158,12 @@ func (r *tryCall) showResults(ctx context.Context, c client.Client, cluster *try
 	if len(results) == 0 {
 		return nil
 	}
-	say(r.t.Err, "")
-	if err := demo.WriteTable(r.t.Out, results); err != nil {
+	r.env.say("")
+	if err := demo.WriteTable(r.env.Out, results); err != nil {
 		return err
 	}
 	for _, gap := range cluster.Gaps {
-		say(r.t.Err, "note: %s", gap)
+		r.env.say("note: %s", gap)
 	}
 	if r.reportDir == "" {
 		return errors.New("the report was not written, because HOME is not set. Use --report-dir")
@@ -174,7 +174,7 @@ func (r *tryCall) showResults(ctx context.Context, c client.Client, cluster *try
 	if err := cmp.Or(err, pathErr); err != nil {
 		return fmt.Errorf("write the report of run %s: %w", last.Name, err)
 	}
-	say(r.t.Out, "\nReport: %s", &url.URL{Scheme: "file", Path: page})
+	r.env.print("\nReport: %s", &url.URL{Scheme: "file", Path: page})
 	return nil
 }
 
@@ -193,7 +193,7 @@ func (s *demoSandbox) Push(broken bool) (string, error) { return s.trial.Push(br
 
 // demoScreen implements demo.Screen.
 type demoScreen struct {
-	t      terminal
+	env    terminal
 	client client.WithWatch
 	// stopCountdown is nil unless a countdown runs.
 	stopCountdown func()
@@ -201,12 +201,12 @@ type demoScreen struct {
 
 func (s *demoScreen) Step(sentence string) {
 	s.clear()
-	say(s.t.Err, "\n%s", sentence)
+	s.env.say("\n%s", sentence)
 }
 
 func (s *demoScreen) Follow(ctx context.Context, run client.ObjectKey) (*v1beta1.RecoveryRun, error) {
 	s.clear()
-	return watchInSandbox(ctx, s.t, s.client, run)
+	return watchInSandbox(ctx, s.env, s.client, run)
 }
 
 // Waiting prints one line. On a terminal, the line counts the seconds down and disappears afterwards.
@@ -219,15 +219,15 @@ func (s *demoScreen) Waiting(what string, due time.Time) {
 		}
 		return fmt.Sprintf("◎ %-10s %7s  for %s", "Waiting", left, what)
 	}
-	if !smart(s.t.Err, s.t.Getenv) {
-		say(s.t.Err, "%s", line())
+	if !s.env.smart() {
+		s.env.say("%s", line())
 		return
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	var painter sync.WaitGroup
 	painter.Go(func() {
-		wait.UntilWithContext(ctx, func(context.Context) { paint(s.t.Err, line()) }, time.Second)
-		paint(s.t.Err, "")
+		wait.UntilWithContext(ctx, func(context.Context) { paint(s.env.Err, line()) }, time.Second)
+		paint(s.env.Err, "")
 	})
 	s.stopCountdown = func() { cancel(); painter.Wait() }
 }

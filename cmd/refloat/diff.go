@@ -22,19 +22,19 @@ type difference struct {
 }
 
 // compareLatest compares the cluster of a plan with its newest commit.
-func (o *verifyOptions) compareLatest(ctx context.Context, t terminal, a *access, names []string) error {
-	d, err := diffPlan(ctx, t, a, names[0])
+func (o *verifyOptions) compareLatest(ctx context.Context, env terminal, names []string) error {
+	d, err := diffPlan(ctx, env, names[0])
 	if err != nil {
 		return err
 	}
-	if err := d.write(t.Out, o.output.outputFormat); err != nil || len(d.Added)+len(d.Changed)+len(d.Removed) == 0 {
+	if err := d.write(env.Out, o.output.outputFormat); err != nil || len(d.Added)+len(d.Changed)+len(d.Removed) == 0 {
 		return err
 	}
-	return &exitError{code: exitFailed}
+	return errFailed
 }
 
-func diffPlan(ctx context.Context, t terminal, a *access, name string) (*difference, error) {
-	c, e, namespace, err := connectWithEngine(a)
+func diffPlan(ctx context.Context, env terminal, name string) (*difference, error) {
+	c, e, namespace, err := connectWithEngine(env)
 	if err != nil {
 		return nil, err
 	}
@@ -44,14 +44,14 @@ func diffPlan(ctx context.Context, t terminal, a *access, name string) (*differe
 	}
 	if ask := askerFor(ctx, c, plan); ask != nil {
 		answer, err := ask(v1beta1.RequestVerifyLatest, planrequest.Options{})
-		warn(t, answer.Warnings, nil)
+		warn(env, answer.Warnings, nil)
 		return differenceOf(answer.Commit, answer.Verification), err
 	}
 	rendered, v, err := controller.DiffPlan(ctx, c, e, plan)
 	if err != nil {
 		return nil, err
 	}
-	warn(t, rendered.Warnings, nil)
+	warn(env, rendered.Warnings, nil)
 	return differenceOf(rendered.Commit, v.Verification), nil
 }
 

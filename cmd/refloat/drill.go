@@ -81,9 +81,9 @@ func keepsCopy(run *v1beta1.RecoveryRun) bool {
 }
 
 // nameCopy says what users can do with the copy that a drill keeps.
-func nameCopy(t terminal, run *v1beta1.RecoveryRun) {
+func nameCopy(env terminal, run *v1beta1.RecoveryRun) {
 	if keepsCopy(run) {
-		say(t.Err, "to use the copy: refloat kubeconfig %s -n %s", run.Name, run.Namespace)
-		say(t.Err, "to delete it sooner: refloat run cancel %s -n %s --reason WHY", run.Name, run.Namespace)
+		env.say("to use the copy: refloat kubeconfig %s -n %s", run.Name, run.Namespace)
+		env.say("to delete it sooner: refloat run cancel %s -n %s --reason WHY", run.Name, run.Namespace)
 	}
 }

@@ -15,6 +15,13 @@ const (
 	exitObjectiveMissed = 5 // done, but the objective was missed
 )
 
+// These errors only set the exit code, for a command that has already printed its result.
+var (
+	errFailed       error = &exitError{code: exitFailed}
+	errUnknown      error = &exitError{code: exitUnknown}
+	errStillRunning error = &exitError{code: exitStillRunning}
+)
+
 // exitError is an error with an exit code. If err is nil, nothing more is printed.
 type exitError struct {
 	code int
@@ -53,4 +60,12 @@ func exitCode(err error) int {
 		return exit.code
 	}
 	return exitFailed
+}
+
+// hasMessage reports whether an error has more to say than its exit code.
+func hasMessage(err error) bool {
+	if exit, ok := errors.AsType[*exitError](err); ok {
+		return exit.err != nil
+	}
+	return err != nil
 }

@@ -23,7 +23,7 @@ type failoverOptions struct {
 	graceful, ungraceful bool
 }
 
-func newFailoverCommand(t terminal, a *access) *cobra.Command {
+func newFailoverCommand(env terminal) *cobra.Command {
 	o := &failoverOptions{}
 	cmd := &cobra.Command{
 		Use: "failover PLAN [--to PLAN] | -l SELECTOR", Short: "Switch to a standby cluster, or back",
@@ -52,7 +52,7 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 				return usageError("plan %s cannot take over from itself. To return to it: refloat failover back %s", o.to, o.to)
 			}
 			op := operationCommand{operation: v1beta1.OperationFailover, use: "failover"}
-			return startFailover(cmd.Context(), t, a, op, o, name)
+			return startFailover(cmd.Context(), env, op, o, name)
 		},
 	}
 	o.addFailoverFlags(cmd)
@@ -61,7 +61,7 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 	o.addSelector(cmd.Flags())
 	cmd.Flags().BoolVar(&o.graceful, "graceful", false, "the active cluster works: drain it first, and do not lose data")
 	cmd.Flags().BoolVar(&o.ungraceful, "ungraceful", false, "take over even if the old cluster answers; do not drain it")
-	cmd.AddCommand(newFailbackCommand(t, a))
+	cmd.AddCommand(newFailbackCommand(env))
 	cmd.SetFlagErrorFunc(planLikeSubcommand)
 	return cmd
 }
@@ -76,7 +76,7 @@ func planLikeSubcommand(cmd *cobra.Command, err error) error {
 	return wrongFlag(cmd, err)
 }
 
-func newFailbackCommand(t terminal, a *access) *cobra.Command {
+func newFailbackCommand(env terminal) *cobra.Command {
 	o := &failoverOptions{}
 	cmd := &cobra.Command{
 		Use: "back PLAN", Short: "Return to the original cluster after a failover",
@@ -91,7 +91,7 @@ It also undoes a failover that stopped the plan's cluster and then failed.
 			o.to = args[0]
 			op := operationCommand{operation: v1beta1.OperationFailback, use: "failback"}
 			o.graceful = !o.ungraceful
-			return startFailover(cmd.Context(), t, a, op, o, args[0])
+			return startFailover(cmd.Context(), env, op, o, args[0])
 		},
 	}
 	o.addFailoverFlags(cmd)
@@ -116,19 +116,19 @@ func (o *failoverOptions) addFailoverFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the name of the active cluster")
 }
 
-func startFailover(ctx context.Context, t terminal, a *access, op operationCommand, o *failoverOptions, name string) (err error) {
+func startFailover(ctx context.Context, env terminal, op operationCommand, o *failoverOptions, name string) (err error) {
 	if err := o.checkOverride(); err != nil {
 		return err
 	}
 	if o.point, err = o.pointFlags.selector(); err != nil {
 		return err
 	}
-	c, namespace, err := a.connect()
+	c, namespace, err := env.connect()
 	if err != nil {
 		return err
 	}
 	if o.selector != "" {
-		return startSeveral(ctx, t, c, namespace, op, &o.runOptions, func(plan *v1beta1.RecoveryPlan) (planRequest, error) {
+		return startSeveral(ctx, env, c, namespace, op, &o.runOptions, func(plan *v1beta1.RecoveryPlan) (planRequest, error) {
 			statement, op, err := o.prepare(ctx, c, plan, op)
 			if err != nil {
 				return planRequest{}, err
@@ -145,10 +145,10 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 	if err != nil {
 		return err
 	}
-	if err := confirm(t, op, namespace, *statement, o.confirmed); err != nil {
+	if err := confirm(env, op, namespace, *statement, o.confirmed); err != nil {
 		return err
 	}
-	return requestRun(ctx, t, c, plan, op, &o.runOptions)
+	return requestRun(ctx, env, c, plan, op, &o.runOptions)
 }
 
 // prepare returns the consequences of a failover, and the command with both sides.

@@ -17,7 +17,7 @@ const whichRunOrPlan = "the name of a run or a plan. List plans: refloat status"
 
 // findRun returns the run with a name, or else a run of the plan with that name: its current or last
 // one. With finished, it prefers the last one that has a result.
-func findRun(ctx context.Context, t terminal, c client.Reader, key client.ObjectKey, finished bool) (*v1beta1.RecoveryRun, error) {
+func findRun(ctx context.Context, env terminal, c client.Reader, key client.ObjectKey, finished bool) (*v1beta1.RecoveryRun, error) {
 	run := &v1beta1.RecoveryRun{}
 	if err := c.Get(ctx, key, run); !apierrors.IsNotFound(err) {
 		return run, explain(err, "read the run")
@@ -33,7 +33,7 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 		runs = ended
 	}
 	if run := status.Foremost(runs); run != nil {
-		say(t.Err, "run %s of plan %s", run.Name, key.Name)
+		env.say("run %s of plan %s", run.Name, key.Name)
 		return run, nil
 	}
 	err = c.Get(ctx, key, &v1beta1.RecoveryPlan{})

@@ -29,15 +29,15 @@ type followOptions struct {
 // stillWaiting is how often the reason for a long wait can be printed again.
 const stillWaiting = 10 * time.Second
 
-func newWatchCommand(t terminal, a *access) *cobra.Command {
+func newWatchCommand(env terminal) *cobra.Command {
 	var o followOptions
 	cmd := &cobra.Command{
 		Use:   "watch RUN",
 		Short: "Wait for a run to finish",
 		Long:  "Show the progress of a run.\n\n" + waitsForRun,
 		Args:  oneArg(whichRun),
-		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
-			return follow(ctx, t, c, key, o)
+		RunE: env.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			return follow(ctx, env, c, key, o)
 		}),
 	}
 	durationVar(cmd.Flags(), &o.timeout, "timeout", 0, "how long to wait; the run continues (exit code 4)")
@@ -49,26 +49,26 @@ func newWatchCommand(t terminal, a *access) *cobra.Command {
 var errDeleted = errors.New("the run was deleted")
 
 // follow prints the progress of a run until it ends, and then its result.
-func follow(ctx context.Context, t terminal, c client.WithWatch, key client.ObjectKey, o followOptions) error {
+func follow(ctx context.Context, env terminal, c client.WithWatch, key client.ObjectKey, o followOptions) error {
 	waitCtx := ctx
 	if o.timeout > 0 {
 		var cancel context.CancelFunc
 		waitCtx, cancel = context.WithTimeout(ctx, o.timeout)
 		defer cancel()
 	}
-	view := newRunView(t.Err, smart(t.Err, t.Getenv))
+	view := newRunView(env.Err, env.smart())
 	run, err := watchRun(waitCtx, c, key, view)
 	view.erase()
 	switch {
 	case err == nil:
-		return finish(ctx, t, c, run, o)
+		return finish(ctx, env, c, run, o)
 	case ctx.Err() != nil:
-		say(t.Err, "stopped waiting; the run continues: refloat run watch %s -n %s", key.Name, key.Namespace)
-		return &exitError{code: exitStillRunning}
+		env.say("stopped waiting; the run continues: refloat run watch %s -n %s", key.Name, key.Namespace)
+		return errStillRunning
 	case errors.Is(waitCtx.Err(), context.DeadlineExceeded):
-		say(t.Err, "still running after %s: %s. Continue waiting: refloat run watch %s -n %s",
+		env.say("still running after %s: %s. Continue waiting: refloat run watch %s -n %s",
 			text.Duration(o.timeout), view.standing, key.Name, key.Namespace)
-		return &exitError{code: exitStillRunning}
+		return errStillRunning
 	default:
 		return err
 	}
@@ -185,53 +185,53 @@ func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, vi
 }
 
 // finish prints the result and returns it as an exit code.
-func finish(ctx context.Context, t terminal, c client.Client, run *v1beta1.RecoveryRun, o followOptions) error {
+func finish(ctx context.Context, env terminal, c client.Client, run *v1beta1.RecoveryRun, o followOptions) error {
 	if o.reportDir != "" {
 		files, err := writeReport(ctx, c, run, o.reportDir)
 		if err != nil { // the run can succeed without a report file
-			say(t.Err, "the report could not be written: %v", err)
+			env.say("the report could not be written: %v", err)
 		}
 		for _, f := range files {
-			say(t.Err, "report: %s", f)
+			env.say("report: %s", f)
 		}
 	}
-	nameCopy(t, run)
+	nameCopy(env, run)
 	if o.output.structured() {
 		r, err := loadReport(ctx, c, run)
 		if err != nil {
 			return err
 		}
-		if err := reportFormat(o.output).write(t.Out, r); err != nil {
+		if err := reportFormat(o.output).write(env.Out, r); err != nil {
 			return err
 		}
 	} else if run.Status.ReportBytes > 0 {
 		r, err := loadReport(ctx, c, run)
 		if err != nil {
-			say(t.Err, "the report could not be read: %v", err)
+			env.say("the report could not be read: %v", err)
 			return outcome(run)
 		}
-		nameUnproven(t, r.Verification)
-		nameNotes(t, run, r.Notes)
-		nameExposure(t, r.Exposure)
+		nameUnproven(env, r.Verification)
+		nameNotes(env, run, r.Notes)
+		nameExposure(env, r.Exposure)
 	}
 	return outcome(run)
 }
 
 // nameNotes shows the first notes of the report: a successful run may have skipped parts of the
 // repository.
-func nameNotes(t terminal, run *v1beta1.RecoveryRun, notes []string) {
+func nameNotes(env terminal, run *v1beta1.RecoveryRun, notes []string) {
 	const shown = 5
 	for _, note := range notes[:min(len(notes), shown)] {
-		say(t.Err, "note: %s", report.Printable([]byte(note)))
+		env.say("note: %s", report.Printable([]byte(note)))
 	}
 	if more := len(notes) - shown; more > 0 {
-		say(t.Err, "and %d more notes in the report: refloat report %s -n %s", more, run.Name, run.Namespace)
+		env.say("and %d more notes in the report: refloat report %s -n %s", more, run.Name, run.Namespace)
 	}
 }
 
 // nameUnproven lists the objects whose health is unknown, because a simulated cluster cannot show
 // it or no controller reported it.
-func nameUnproven(t terminal, v *report.Verification) {
+func nameUnproven(env terminal, v *report.Verification) {
 	if v == nil {
 		return
 	}
@@ -243,10 +243,10 @@ func nameUnproven(t terminal, v *report.Verification) {
 		{"not confirmed by any controller:", v.Details.NotReported},
 	} {
 		if len(list.findings) > 0 {
-			say(t.Err, "%s", list.what)
+			env.say("%s", list.what)
 		}
 		for _, f := range list.findings {
-			say(t.Err, "  %s", f.ID)
+			env.say("  %s", f.ID)
 		}
 	}
 }
@@ -255,7 +255,7 @@ func nameUnproven(t terminal, v *report.Verification) {
 func outcome(run *v1beta1.RecoveryRun) error {
 	switch {
 	case !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionSucceeded):
-		return &exitError{code: exitFailed}
+		return errFailed
 	case meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionObjectiveMet):
 		return &exitError{code: exitObjectiveMissed}
 	default:

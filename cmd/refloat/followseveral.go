@@ -18,19 +18,19 @@ import (
 )
 
 // followSeveral prints the progress of runs until all have ended, and then one report.
-func followSeveral(ctx context.Context, t terminal, c client.WithWatch, runs []*v1beta1.RecoveryRun, o *runOptions) error {
+func followSeveral(ctx context.Context, env terminal, c client.WithWatch, runs []*v1beta1.RecoveryRun, o *runOptions) error {
 	if len(runs) == 0 {
 		return nil
 	}
 	if o.detach {
-		return listRuns(t, runs, o.output)
+		return listRuns(env, runs, o.output)
 	}
 	waitCtx, cancel := context.WithCancel(ctx)
 	if o.timeout > 0 {
 		waitCtx, cancel = context.WithTimeout(ctx, o.timeout)
 	}
 	defer cancel()
-	shared, ended, errs := &sharedProgress{w: t.Err, runs: len(runs)}, make([]*v1beta1.RecoveryRun, len(runs)), make([]error, len(runs))
+	shared, ended, errs := &sharedProgress{w: env.Err, runs: len(runs)}, make([]*v1beta1.RecoveryRun, len(runs)), make([]error, len(runs))
 	for _, run := range runs {
 		shared.width = max(shared.width, len(planOf(run)))
 	}
@@ -49,17 +49,17 @@ func followSeveral(ctx context.Context, t terminal, c client.WithWatch, runs []*
 	group.Wait()
 	switch err := errors.Join(errs...); {
 	case err != nil && waitCtx.Err() != nil:
-		say(t.Err, "stopped waiting; the runs continue in their order. Their report: refloat report -l '%s' -n %s", o.selector, runs[0].Namespace)
-		return &exitError{code: exitStillRunning}
+		env.say("stopped waiting; the runs continue in their order. Their report: refloat report -l '%s' -n %s", o.selector, runs[0].Namespace)
+		return errStillRunning
 	case err != nil:
 		return err
 	}
-	if err := reportSeveral(ctx, t, c, ended, reportFormat(o.output), o.reportDir); err != nil {
+	if err := reportSeveral(ctx, env, c, ended, reportFormat(o.output), o.reportDir); err != nil {
 		return err
 	}
 	var worst error
 	for _, run := range ended {
-		if nameCopy(t, run); worst == nil || exitCode(outcome(run)) == exitFailed {
+		if nameCopy(env, run); worst == nil || exitCode(outcome(run)) == exitFailed {
 			worst = outcome(run)
 		}
 	}
@@ -71,14 +71,14 @@ func planOf(run *v1beta1.RecoveryRun) string {
 	return cmp.Or(run.Spec.Drill.Rehearses, &run.Spec.PlanRef).Name
 }
 
-func listRuns(t terminal, runs []*v1beta1.RecoveryRun, output outputFormat) error {
+func listRuns(env terminal, runs []*v1beta1.RecoveryRun, output outputFormat) error {
 	for _, run := range runs {
 		if run.SetGroupVersionKind(v1beta1.GroupVersion.WithKind("RecoveryRun")); !output.structured() {
-			say(t.Out, "recoveryrun/%s", run.Name)
+			env.print("recoveryrun/%s", run.Name)
 		}
 	}
 	if output.structured() {
-		return output.write(t.Out, map[string]any{"apiVersion": "v1", "kind": "List", "items": runs})
+		return output.write(env.Out, map[string]any{"apiVersion": "v1", "kind": "List", "items": runs})
 	}
 	return nil
 }
@@ -112,27 +112,27 @@ func (p progressOf) Write(line []byte) (int, error) {
 
 // reportSeveral prints one report for finished runs. With a directory, it also writes that and the report of each run.
 func reportSeveral(
-	ctx context.Context, t terminal, c client.Client, runs []*v1beta1.RecoveryRun, format reportFormat, dir string,
+	ctx context.Context, env terminal, c client.Client, runs []*v1beta1.RecoveryRun, format reportFormat, dir string,
 ) (err error) {
 	reports := make([]*report.Report, len(runs))
 	for i, run := range runs {
 		if reports[i], err = loadReport(ctx, c, run); err != nil {
-			say(t.Err, "the report of run %s has no details: %v", run.Name, err)
+			env.say("the report of run %s has no details: %v", run.Name, err)
 			reports[i] = report.Current(run, nil)
 		}
 	}
 	group := report.Combine(reports)
 	if dir != "" {
 		if err := writeCombined(group, dir); err != nil { // the runs can succeed without a report file
-			say(t.Err, "the reports could not be written: %v", err)
+			env.say("the reports could not be written: %v", err)
 		} else {
-			say(t.Err, "reports: %s", dir)
+			env.say("reports: %s", dir)
 		}
 	}
 	if format != "" {
-		return outputFormat(format).write(t.Out, group)
+		return outputFormat(format).write(env.Out, group)
 	}
-	return group.WriteText(t.Out)
+	return group.WriteText(env.Out)
 }
 
 func writeCombined(group *report.Combined, dir string) error {
@@ -147,8 +147,8 @@ func writeCombined(group *report.Combined, dir string) error {
 }
 
 // reportSelected prints one report for the newest run of each plan with some labels.
-func reportSelected(ctx context.Context, t terminal, a *access, o *reportOptions) error {
-	c, namespace, err := a.connect()
+func reportSelected(ctx context.Context, env terminal, o *reportOptions) error {
+	c, namespace, err := env.connect()
 	if err != nil {
 		return err
 	}
@@ -169,7 +169,7 @@ func reportSelected(ctx context.Context, t terminal, a *access, o *reportOptions
 	for i := range plans {
 		switch run := newest[plans[i].Name]; {
 		case run == nil:
-			say(t.Err, "plan %s has no run", plans[i].Name)
+			env.say("plan %s has no run", plans[i].Name)
 		case run.Status.FinishedAt == nil:
 			return &exitError{
 				code: exitStillRunning,
@@ -182,5 +182,5 @@ func reportSelected(ctx context.Context, t terminal, a *access, o *reportOptions
 	if len(runs) == 0 {
 		return usageError("no plan that matches %s has a run", o.selector)
 	}
-	return reportSeveral(ctx, t, c, runs, o.format, o.dir)
+	return reportSeveral(ctx, env, c, runs, o.format, o.dir)
 }

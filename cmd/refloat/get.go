@@ -34,7 +34,7 @@ type getOptions struct {
 	output outputFormat
 }
 
-func newGetCommand(t terminal, a *access) *cobra.Command {
+func newGetCommand(env terminal) *cobra.Command {
 	var o getOptions
 	nouns := []string{"plans", "runs", "points", "schedules", "holds", "budgets", "policies", "notifiers"}
 	cmd := &cobra.Command{
@@ -55,13 +55,13 @@ use kubectl get. 'refloat status' shows the state of the clusters.`,
 			}
 			switch noun := args[0]; {
 			case noun == "points":
-				return getPoints(cmd.Context(), t, a, o)
+				return getPoints(cmd.Context(), env, o)
 			case resources[noun] == "":
 				return usageError("unknown resource %q. Use: %s", noun, strings.Join(nouns, ", "))
 			case o.all && o.name != "":
 				return usageError("a name needs its namespace. Use --namespace instead of --all-namespaces")
 			default:
-				return getObjects(cmd.Context(), t, a, noun, o)
+				return getObjects(cmd.Context(), env, noun, o)
 			}
 		},
 	}
@@ -71,14 +71,14 @@ use kubectl get. 'refloat status' shows the state of the clusters.`,
 }
 
 // getObjects prints the objects of a resource, or the named one, as the API server presents them.
-func getObjects(ctx context.Context, t terminal, a *access, noun string, o getOptions) error {
-	config, err := a.config()
+func getObjects(ctx context.Context, env terminal, noun string, o getOptions) error {
+	config, err := env.config()
 	if err != nil {
 		return err
 	}
-	namespace, _, err := a.loader().Namespace()
+	namespace, _, err := env.loader().Namespace()
 	if err != nil {
-		return a.unusable(err)
+		return env.unusable(err)
 	}
 	if o.all {
 		namespace = metav1.NamespaceAll
@@ -105,17 +105,17 @@ func getObjects(ctx context.Context, t terminal, a *access, noun string, o getOp
 	}
 	body, _ := result.Raw() // its error was handled above
 	if o.output.structured() {
-		return o.output.write(t.Out, json.RawMessage(body))
+		return o.output.write(env.Out, json.RawMessage(body))
 	}
 	var table metav1.Table
 	if err := json.Unmarshal(body, &table); err != nil {
 		return fmt.Errorf("read the table of %s: %w", noun, err)
 	}
 	if len(table.Rows) == 0 {
-		say(t.Err, "no %s found in %s", noun, describeNamespace(namespace))
+		env.say("no %s found in %s", noun, describeNamespace(namespace))
 		return nil
 	}
-	return writeTable(t.Out, rowsOf(table, o.all))
+	return writeTable(env.Out, rowsOf(table, o.all))
 }
 
 func describeNamespace(namespace string) string {

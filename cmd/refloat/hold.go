@@ -21,7 +21,7 @@ type holdOptions struct {
 	all, automatic bool
 }
 
-func newHoldCommand(t terminal, a *access) *cobra.Command {
+func newHoldCommand(env terminal) *cobra.Command {
 	o := &holdOptions{}
 	cmd := &cobra.Command{
 		Use: "hold PLAN --reason WHY [--for 2h]", Short: "Protect clusters from deletion",
@@ -34,7 +34,7 @@ continue then.
 To end a hold: kubectl delete hold NAME`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if o.all {
-				return noArgsOr("argument")(cmd, args)
+				return noArgs(cmd, args)
 			}
 			return oneArg("the name of a plan, or use --all. List plans: refloat get plans")(cmd, args)
 		},
@@ -42,11 +42,11 @@ To end a hold: kubectl delete hold NAME`,
 			if o.reason = strings.TrimSpace(o.reason); o.reason == "" || cmd.Flags().Changed("for") && o.length <= 0 {
 				return usageError("--reason is required, and --for must be longer than 0, e.g. --reason \"load test\" --for 2h")
 			}
-			c, namespace, err := a.connect()
+			c, namespace, err := env.connect()
 			if err != nil {
 				return err
 			}
-			return o.hold(cmd.Context(), t, c, namespace, args)
+			return o.hold(cmd.Context(), env, c, namespace, args)
 		},
 	}
 	flags := cmd.Flags()
@@ -57,7 +57,7 @@ To end a hold: kubectl delete hold NAME`,
 	return cmd
 }
 
-func (o *holdOptions) hold(ctx context.Context, t terminal, c client.Client, namespace string, plans []string) error {
+func (o *holdOptions) hold(ctx context.Context, env terminal, c client.Client, namespace string, plans []string) error {
 	hold := &v1beta1.Hold{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "all-"},
 		Spec:       v1beta1.HoldSpec{Reason: o.reason},
@@ -79,13 +79,13 @@ func (o *holdOptions) hold(ctx context.Context, t terminal, c client.Client, nam
 	}
 	if o.automatic {
 		hold.Spec.Runs = v1beta1.HoldAutomatic
-		return createHold(ctx, t, c, hold, "schedules and failover policies start no runs for "+what)
+		return createHold(ctx, env, c, hold, "schedules and failover policies start no runs for "+what)
 	}
-	return createHold(ctx, t, c, hold, what+" is protected")
+	return createHold(ctx, env, c, hold, what+" is protected")
 }
 
 // createHold creates a hold and tells the user its effect.
-func createHold(ctx context.Context, t terminal, c client.Client, hold *v1beta1.Hold, effect string) error {
+func createHold(ctx context.Context, env terminal, c client.Client, hold *v1beta1.Hold, effect string) error {
 	if err := request.Hold(ctx, c, hold); err != nil {
 		return explain(err, "create the hold")
 	}
@@ -93,7 +93,7 @@ func createHold(ctx context.Context, t terminal, c client.Client, hold *v1beta1.
 	if hold.Spec.Until != nil {
 		until = localTime(hold.Spec.Until.Time)
 	}
-	say(t.Err, "%s until %s", effect, until)
-	_, err := fmt.Fprintf(t.Out, "hold/%s created\n", hold.Name)
+	env.say("%s until %s", effect, until)
+	_, err := fmt.Fprintf(env.Out, "hold/%s created\n", hold.Name)
 	return err
 }

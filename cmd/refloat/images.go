@@ -39,17 +39,17 @@ func (f *imageFlags) add(flags *pflag.FlagSet) {
 }
 
 // show checks and prints the images of a rendered commit.
-func (f *imageFlags) show(ctx context.Context, t terminal, o *planOptions, rendered *preview, commit string) error {
+func (f *imageFlags) show(ctx context.Context, env terminal, o *planOptions, rendered *preview, commit string) error {
 	query := images.Query{Offline: o.state.offline || assets.Offline(), Mirror: engine.ImageMirrors(rendered.options.Helm.Mirrors)}
 	if f.platform != (images.Platform{}) {
 		query.Nodes = func() []images.Platform { return []images.Platform{f.platform} }
 	}
-	view := checkImages(ctx, t, rendered, query)
+	view := checkImages(ctx, env, rendered, query)
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	view.Commit = commit
-	return cmp.Or(view.write(t.Out, o.output), view.exit())
+	return cmp.Or(view.write(env.Out, o.output), view.exit())
 }
 
 // unchecked reports whether the command cannot tell if an image can be pulled.
@@ -78,7 +78,7 @@ type imagesView struct {
 }
 
 // checkImages checks the images and masks private values, which variables can put into any name.
-func checkImages(ctx context.Context, t terminal, rendered *preview, query images.Query) imagesView {
+func checkImages(ctx context.Context, env terminal, rendered *preview, query images.Query) imagesView {
 	bootstrap := rendered.options.BootstrapSecrets
 	in := images.Input{Objects: rendered.Objects, Units: rendered.Units, OpaqueSecrets: linter.OpaqueSecrets(bootstrap)}
 	in.Secrets = map[manifests.ID]map[string][]byte{}
@@ -86,7 +86,7 @@ func checkImages(ctx context.Context, t terminal, rendered *preview, query image
 		in.Secrets[id] = bootstrap[i].Data
 	}
 	for _, fault := range rendered.Faults {
-		say(t.Err, "skipped: %v", rendered.Private.ScrubError(fault))
+		env.say("skipped: %v", rendered.Private.ScrubError(fault))
 	}
 	unread := slices.DeleteFunc(slices.Clone(rendered.Skipped), func(s gitops.Skipped) bool { return s.OnPurpose })
 	found := images.NewRegistries(time.Now).Check(ctx, in, query)
@@ -117,9 +117,9 @@ func (v imagesView) count(has func(images.Status) bool) (n int) {
 func (v imagesView) exit() error {
 	switch {
 	case v.count(images.Status.Failed) > 0:
-		return &exitError{code: exitFailed}
+		return errFailed
 	case v.count(unchecked) > 0 || v.Unread > 0:
-		return &exitError{code: exitUnknown}
+		return errUnknown
 	}
 	return nil
 }

@@ -17,7 +17,7 @@ type importOptions struct {
 	all, adopt bool
 }
 
-func newImportCommand(t terminal, a *access) *cobra.Command {
+func newImportCommand(env terminal) *cobra.Command {
 	o := &importOptions{}
 	cmd := &cobra.Command{
 		Use:   "import NAME | --all",
@@ -33,7 +33,7 @@ paths from there. Paths can use ${CLUSTER_NAME}. Nothing is changed without --ad
 			}
 			return nil
 		},
-		RunE: func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), t, a, args) },
+		RunE: func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), env, args) },
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&o.all, "all", false, "import every Cluster of the namespace that has no plan")
@@ -45,11 +45,11 @@ paths from there. Paths can use ${CLUSTER_NAME}. Nothing is changed without --ad
 	return cmd
 }
 
-func (o *importOptions) run(ctx context.Context, t terminal, a *access, names []string) error {
+func (o *importOptions) run(ctx context.Context, env terminal, names []string) error {
 	if credentials.MatchString(o.URL) {
 		return usageError("--git must not contain credentials. Put them into a Secret and set spec.source.secretRef of the plan")
 	}
-	c, namespace, err := a.connect()
+	c, namespace, err := env.connect()
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (o *importOptions) run(ctx context.Context, t terminal, a *access, names []
 		if names, err = importer.WithoutPlan(ctx); err != nil {
 			return explain(err, "list the Clusters")
 		}
-		say(t.Err, "namespace %s has %s without a plan", namespace, text.Count(len(names), "Cluster"))
+		env.say("namespace %s has %s without a plan", namespace, text.Count(len(names), "Cluster"))
 	}
 	for _, name := range names {
 		draft, err := importer.Import(ctx, name, o.adopt)
@@ -68,31 +68,31 @@ func (o *importOptions) run(ctx context.Context, t terminal, a *access, names []
 		if err != nil {
 			return explain(err, "import Cluster "+name)
 		}
-		if err := printDraft(t, draft); err != nil {
+		if err := printDraft(env, draft); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func printDraft(t terminal, d *onboard.Draft) error {
+func printDraft(env terminal, d *onboard.Draft) error {
 	document, err := d.YAML()
 	if err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(t.Out, "---\n%s", document); err != nil {
+	if _, err := fmt.Fprintf(env.Out, "---\n%s", document); err != nil {
 		return err
 	}
 	if len(d.Missing) == 0 {
-		say(t.Err, "✔ %s: apply the plan, then run: refloat check %[1]s -n %s", d.Plan.Name, d.Plan.Namespace)
+		env.say("✔ %s: apply the plan, then run: refloat check %[1]s -n %s", d.Plan.Name, d.Plan.Namespace)
 	} else {
-		say(t.Err, "✗ %s: %s to do before a rebuild", d.Plan.Name, text.Count(len(d.Missing), "thing"))
+		env.say("✗ %s: %s to do before a rebuild", d.Plan.Name, text.Count(len(d.Missing), "thing"))
 	}
 	for _, line := range d.Missing {
-		say(t.Err, "  - %s", line)
+		env.say("  - %s", line)
 	}
 	for _, line := range d.Notes {
-		say(t.Err, "  note: %s", line)
+		env.say("  note: %s", line)
 	}
 	return nil
 }

@@ -17,11 +17,3 @@ func (w inert) Write(p []byte) (int, error) {
 	_, err := w.Writer.Write(workflowCommand.ReplaceAll(p, []byte("$1$3 $2$4")))
 	return len(p), err
 }
-
-// inertUnlessSmart leaves a terminal as it is, because progress is painted on it.
-func inertUnlessSmart(w io.Writer, getenv func(string) string) io.Writer {
-	if smart(w, getenv) {
-		return w
-	}
-	return inert{w}
-}

@@ -31,7 +31,7 @@ type kubeconfigOptions struct {
 	credential, forward bool
 }
 
-func newKubeconfigCommand(t terminal, a *access) *cobra.Command {
+func newKubeconfigCommand(env terminal) *cobra.Command {
 	o := &kubeconfigOptions{}
 	cmd := &cobra.Command{
 		Use: "kubeconfig PLAN|RUN", Short: "Write a kubectl context that survives rebuilds",
@@ -45,11 +45,11 @@ on loopback, which follows the address and the CA of the cluster, and ends after
   kubectl --context refloat/fleet/dev get pods`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if o.stop || o.forward {
-				return noArgsOr("argument")(cmd, args)
+				return noArgs(cmd, args)
 			}
 			return oneArg("the name of a plan or a drill. List plans: refloat get plans")(cmd, args)
 		},
-		RunE: func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), t, a, args) },
+		RunE: func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), env, args) },
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.file, "output-file", "", "kubeconfig file to add the context to (default: the one in use)")
@@ -64,7 +64,7 @@ on loopback, which follows the address and the CA of the cluster, and ends after
 	return cmd
 }
 
-func (o *kubeconfigOptions) run(ctx context.Context, t terminal, a *access, args []string) error {
+func (o *kubeconfigOptions) run(ctx context.Context, env terminal, args []string) error {
 	if o.dir == "" {
 		beside, err := sandbox.DefaultDir()
 		if err != nil {
@@ -73,7 +73,7 @@ func (o *kubeconfigOptions) run(ctx context.Context, t terminal, a *access, args
 		o.dir = filepath.Join(filepath.Dir(beside), "access")
 	}
 	if !o.stop && !o.forward && !o.credential {
-		return o.write(ctx, t, a, args[0])
+		return o.write(ctx, env, args[0])
 	}
 	state, err := forwarder.Open(o.dir)
 	switch {
@@ -86,22 +86,22 @@ func (o *kubeconfigOptions) run(ctx context.Context, t terminal, a *access, args
 	case o.stop:
 		return state.Stop(ctx)
 	case o.forward:
-		return state.Serve(ctx, kubeconfig.Idle, func() { say(t.Out, "listening") })
+		return state.Serve(ctx, kubeconfig.Idle, func() { env.print("listening") })
 	}
-	return o.plugin(ctx, t, a, state, args[0])
+	return o.plugin(ctx, env, state, args[0])
 }
 
 // contextOf returns the context for a plan or a drill, and the name of the management cluster's context.
-func contextOf(t terminal, a *access, state *forwarder.State, name string) (*kubeconfig.Context, string, error) {
-	c, namespace, err := a.connect()
+func contextOf(env terminal, state *forwarder.State, name string) (*kubeconfig.Context, string, error) {
+	c, namespace, err := env.connect()
 	if err != nil {
 		return nil, "", err
 	}
-	raw, err := a.loader().RawConfig()
+	raw, err := env.loader().RawConfig()
 	if err != nil {
-		return nil, "", a.unusable(err)
+		return nil, "", env.unusable(err)
 	}
-	management := cmp.Or(a.context, raw.CurrentContext)
+	management := cmp.Or(env.context, raw.CurrentContext)
 	used := cmp.Or(raw.Contexts[management], &clientcmdapi.Context{})
 	if strings.HasPrefix(used.AuthInfo, "refloat/") {
 		return nil, "", usageError("context %s is not that of a management cluster. Choose one with --context", management)
@@ -109,51 +109,51 @@ func contextOf(t terminal, a *access, state *forwarder.State, name string) (*kub
 	server := cmp.Or(raw.Clusters[used.Cluster], &clientcmdapi.Cluster{}).Server
 	return &kubeconfig.Context{
 		State: state, Management: c, Key: client.ObjectKey{Namespace: namespace, Name: name},
-		Identity: fmt.Sprintf("%q %q %q %q", server, used.AuthInfo, a.user, a.groups),
-		Warn:     func(warning string) { say(t.Err, "warning: %s", warning) },
+		Identity: fmt.Sprintf("%q %q %q %q", server, used.AuthInfo, env.user, env.groups),
+		Warn:     func(warning string) { env.say("warning: %s", warning) },
 	}, management, nil
 }
 
-func (o *kubeconfigOptions) write(ctx context.Context, t terminal, a *access, name string) error {
+func (o *kubeconfigOptions) write(ctx context.Context, env terminal, name string) error {
 	state, err := forwarder.Create(ctx, o.dir, int(o.port))
 	if err != nil {
 		return fmt.Errorf("set up the forwarder: %w", err)
 	}
-	c, management, err := contextOf(t, a, state, name)
+	c, management, err := contextOf(env, state, name)
 	if err != nil {
 		return err
 	}
 	switch later, err := c.Renew(ctx); {
 	case later:
-		say(t.Err, "warning: %v", err)
+		env.say("warning: %v", err)
 	case errors.Is(err, kubeconfig.ErrNotFound):
 		return usageError("%w", err)
 	case err != nil:
 		return explain(err, "get access")
 	}
-	plugin, err := o.pluginConfig(a, management, c.Key)
+	plugin, err := o.pluginConfig(env, management, c.Key)
 	if err != nil {
 		return err
 	}
 	files, use := clientcmd.NewDefaultPathOptions(), "--context "+c.Name()
-	if files.LoadingRules.ExplicitPath = cmp.Or(o.file, a.kubeconfig); files.IsExplicitFile() {
+	if files.LoadingRules.ExplicitPath = cmp.Or(o.file, env.kubeconfig); files.IsExplicitFile() {
 		use = "--kubeconfig " + files.GetExplicitFile() + " " + use
 	}
 	if err := c.Write(files, plugin); err != nil {
 		return fmt.Errorf("write the kubeconfig: %w", err)
 	}
-	say(t.Out, "%s", c.Name())
-	say(t.Err, "To use it: kubectl %s get pods", use)
+	env.print("%s", c.Name())
+	env.say("To use it: kubectl %s get pods", use)
 	return nil
 }
 
 // pluginConfig returns a command that finds the same management cluster from any directory, whatever context is current.
-func (o *kubeconfigOptions) pluginConfig(a *access, management string, key client.ObjectKey) (clientcmdapi.ExecConfig, error) {
+func (o *kubeconfigOptions) pluginConfig(env terminal, management string, key client.ObjectKey) (clientcmdapi.ExecConfig, error) {
 	program, err := exec.LookPath(os.Args[0]) // a link stays valid after an upgrade, and its target may not
 	if err != nil {
 		program, err = os.Executable()
 	}
-	paths := append([]string{program}, a.loader().ConfigAccess().GetLoadingPrecedence()...)
+	paths := append([]string{program}, env.loader().ConfigAccess().GetLoadingPrecedence()...)
 	for i := 0; i < len(paths) && err == nil; i++ {
 		paths[i], err = filepath.Abs(paths[i])
 	}
@@ -161,10 +161,10 @@ func (o *kubeconfigOptions) pluginConfig(a *access, management string, key clien
 		return clientcmdapi.ExecConfig{}, fmt.Errorf("find the program and the kubeconfig: %w", err)
 	}
 	args := []string{"kubeconfig", key.Name, "--credential", "--namespace=" + key.Namespace, "--context=" + management, "--state-dir=" + o.dir}
-	if a.user != "" {
-		args = append(args, "--as="+a.user)
+	if env.user != "" {
+		args = append(args, "--as="+env.user)
 	}
-	for _, group := range a.groups {
+	for _, group := range env.groups {
 		args = append(args, "--as-group="+group)
 	}
 	return clientcmdapi.ExecConfig{Command: paths[0], Args: args, Env: []clientcmdapi.ExecEnvVar{
@@ -172,8 +172,8 @@ func (o *kubeconfigOptions) pluginConfig(a *access, management string, key clien
 	}}, nil
 }
 
-func (o *kubeconfigOptions) plugin(ctx context.Context, t terminal, a *access, state *forwarder.State, name string) error {
-	c, _, err := contextOf(t, a, state, name)
+func (o *kubeconfigOptions) plugin(ctx context.Context, env terminal, state *forwarder.State, name string) error {
+	c, _, err := contextOf(env, state, name)
 	if err != nil {
 		return err
 	}
@@ -184,10 +184,10 @@ func (o *kubeconfigOptions) plugin(ctx context.Context, t terminal, a *access, s
 	forward := exec.CommandContext(context.WithoutCancel(ctx), program, "kubeconfig", "--forward", "--state-dir="+o.dir)
 	credential, err := c.Credential(ctx, forward)
 	if errors.Is(err, kubeconfig.ErrRepeated) {
-		return &exitError{code: exitFailed}
+		return errFailed
 	}
 	if err != nil {
 		return explain(err, "context "+c.Name())
 	}
-	return json.NewEncoder(t.Out).Encode(credential)
+	return json.NewEncoder(env.Out).Encode(credential)
 }

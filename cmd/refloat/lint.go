@@ -37,7 +37,7 @@ type lintOptions struct {
 	plan *v1beta1.RecoveryPlan
 }
 
-func newLintCommand(t terminal) *cobra.Command {
+func newLintCommand(env terminal) *cobra.Command {
 	o := &lintOptions{}
 	cmd := &cobra.Command{
 		Use:   "lint --git URL_OR_DIR --path PATH | -f PLANFILE",
@@ -55,10 +55,10 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 		Args: func(_ *cobra.Command, args []string) error { return o.checkArgs(args) },
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if o.rules {
-				return o.list(t.Out)
+				return o.list(env.Out)
 			}
-			t.Out = inert{t.Out}
-			return o.run(cmd.Context(), t)
+			env.Out = inert{env.Out}
+			return o.run(cmd.Context(), env)
 		},
 	}
 	flags := cmd.Flags()
@@ -109,7 +109,7 @@ func (o *lintOptions) list(w io.Writer) error {
 }
 
 // check fetches and checks the repository, and prints the warnings.
-func (o *lintOptions) check(ctx context.Context, t terminal) (*source.Snapshot, linter.Result, error) {
+func (o *lintOptions) check(ctx context.Context, env terminal) (*source.Snapshot, linter.Result, error) {
 	snapshot, paths, secrets, err := o.open(ctx)
 	if err != nil {
 		return nil, linter.Result{}, err
@@ -134,21 +134,21 @@ func (o *lintOptions) check(ctx context.Context, t terminal) (*source.Snapshot, 
 	if err != nil {
 		return nil, checked, badInput(err)
 	}
-	warn(t, slices.Concat(snapshot.Warnings, checked.Warnings, notes), nil)
+	warn(env, slices.Concat(snapshot.Warnings, checked.Warnings, notes), nil)
 	return snapshot, checked, nil
 }
 
-func (o *lintOptions) run(ctx context.Context, t terminal) error {
-	snapshot, checked, err := o.check(ctx, t)
+func (o *lintOptions) run(ctx context.Context, env terminal) error {
+	snapshot, checked, err := o.check(ctx, env)
 	if err != nil {
 		return err
 	}
-	if err := o.print(t.Out, snapshot, checked.Report); err != nil {
+	if err := o.print(env.Out, snapshot, checked.Report); err != nil {
 		return err
 	}
 	switch {
 	case checked.Report.Worst(lint.Severity(o.failOn)):
-		return &exitError{code: exitFailed}
+		return errFailed
 	case checked.Report.Unchecked() != "":
 		return &exitError{
 			code: exitUnknown,
@@ -190,7 +190,7 @@ func (o *lintOptions) open(ctx context.Context) (*source.Snapshot, []string, []m
 	}
 	o.state.planned(plan.Spec.ArgoCD)
 	planned := &planOptions{file: o.file}
-	snapshot, paths, err := planned.open(ctx, nil, nil)
+	snapshot, paths, err := planned.open(ctx, terminal{}, nil)
 	o.plan, o.state.byPath = plan, planned.state.byPath
 	return snapshot, paths, secrets, err
 }

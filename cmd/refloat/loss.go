@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
-func newLossCommand(t terminal, a *access) *cobra.Command {
+func newLossCommand(env terminal) *cobra.Command {
 	var output outputFormat
 	cmd := &cobra.Command{
 		Use:   "loss PLAN",
@@ -26,9 +26,9 @@ Exit codes: 0 nothing would be lost, or all of it is waived; 1 something would b
 2 wrong usage; 3 unknown.`,
 		Args: oneArg("the name of a plan. List plans: refloat get plans"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, namespace, err := a.connect()
+			c, namespace, err := env.connect()
 			if err == nil {
-				err = showLoss(cmd.Context(), t, c, namespace, args[0], output)
+				err = showLoss(cmd.Context(), env, c, namespace, args[0], output)
 			}
 			return orUnknown(err)
 		},
@@ -37,31 +37,31 @@ Exit codes: 0 nothing would be lost, or all of it is waived; 1 something would b
 	return cmd
 }
 
-func showLoss(ctx context.Context, t terminal, c client.Client, namespace, plan string, output outputFormat) error {
+func showLoss(ctx context.Context, env terminal, c client.Client, namespace, plan string, output outputFormat) error {
 	p, err := previewPlan(ctx, c, namespace, plan)
 	if errors.Is(err, check.ErrNothingToLose) {
 		if output.structured() {
-			return output.write(t.Out, lossOutput{Plan: plan, Clean: true})
+			return output.write(env.Out, lossOutput{Plan: plan, Clean: true})
 		}
-		_, err := fmt.Fprintln(t.Out, err)
+		_, err := fmt.Fprintln(env.Out, err)
 		return err
 	}
 	if err != nil {
 		return err
 	}
-	warn(t, p.Rendered.Warnings, nil)
+	warn(env, p.Rendered.Warnings, nil)
 	if output.structured() {
-		err = output.write(t.Out, lossOutput{
+		err = output.write(env.Out, lossOutput{
 			Plan: plan, Cluster: p.Plan.Spec.Cluster.Name, Commit: p.Rendered.Commit, Clean: p.Clean(), Preview: p.Preview,
 		})
 	} else {
-		err = printLoss(t, p)
+		err = printLoss(env, p)
 	}
 	if err != nil {
 		return fmt.Errorf("print the outcome: %w", err)
 	}
 	if !p.Clean() {
-		return &exitError{code: exitFailed}
+		return errFailed
 	}
 	return nil
 }
@@ -91,7 +91,7 @@ func previewPlan(ctx context.Context, c client.Client, namespace, name string) (
 	return check.PreviewPlan(ctx, c, check.LossOptions{Engine: e, Namespace: namespace, Plan: name})
 }
 
-func printLoss(t terminal, p *check.PlanLoss) error {
+func printLoss(env terminal, p *check.PlanLoss) error {
 	var b bytes.Buffer
 	lost := "nothing"
 	if !p.Clean() {
@@ -101,6 +101,6 @@ func printLoss(t terminal, p *check.PlanLoss) error {
 		lost, p.Plan.Spec.Cluster.Name, p.Live, p.Rendered.Commit)
 	p.WriteText(&b)
 	b.WriteString(ownership(p.Plan))
-	_, err := t.Out.Write(b.Bytes())
+	_, err := env.Out.Write(b.Bytes())
 	return err
 }

@@ -20,9 +20,9 @@ func run() int {
 	defer stop()
 	// A second interrupt ends the process immediately.
 	context.AfterFunc(ctx, stop)
-	t := terminal{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv}
+	env := terminal{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv}
 	defer filterStderr()()
-	return execute(ctx, os.Args[1:], t)
+	return execute(ctx, os.Args[1:], env)
 }
 
 // filterStderr removes the warnings of kustomize from the text that libraries write to os.Stderr. The

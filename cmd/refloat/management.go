@@ -18,10 +18,10 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 )
 
-func newManagementCommand(t terminal, a *access) *cobra.Command {
+func newManagementCommand(env terminal) *cobra.Command {
 	cmd := noun("management", "Install, back up and restore the management cluster",
-		newManifestsCommand(t), newStoreKeyCommand(t), newControllerCommand(a),
-		newBackupCommand(t, a), newListBackupsCommand(t), newRestoreCommand(t, a), newManagementDrillCommand(t, a))
+		newManifestsCommand(env), newStoreKeyCommand(env), newControllerCommand(env),
+		newBackupCommand(env), newListBackupsCommand(env), newRestoreCommand(env), newManagementDrillCommand(env))
 	cmd.Long = `The management cluster runs Cluster API and the controller of Refloat. Workload clusters keep
 running when it is lost. With a backup, a new management cluster takes them over without
 recreating them.`
@@ -29,7 +29,7 @@ recreating them.`
 }
 
 // wholeCluster connects to the management cluster for a backup or a restore.
-func (a *access) wholeCluster() (*backup.Management, error) {
+func wholeCluster(a *access) (*backup.Management, error) {
 	if a.namespace != "" {
 		return nil, usageError("a backup has all namespaces; remove --namespace")
 	}
@@ -49,9 +49,9 @@ func (a *access) wholeCluster() (*backup.Management, error) {
 	return &backup.Management{Client: c, Server: config.Host, CA: config.CAData, Clock: clock.RealClock{}}, nil
 }
 
-func newBackupCommand(t terminal, a *access) *cobra.Command {
+func newBackupCommand(env terminal) *cobra.Command {
 	public, watch, signingKey := &recipientsFlag{}, false, ""
-	w := &backup.Writer{Say: t.say, Explain: explain, Written: func(address string) { say(t.Out, "%s", address) }}
+	w := &backup.Writer{Say: env.say, Explain: explain, Written: func(address string) { env.print("%s", address) }}
 	cmd := &cobra.Command{
 		Use:   "backup TARGET --recipient age1… --signing-key FILE",
 		Short: "Back up the management cluster, encrypted with age",
@@ -78,7 +78,7 @@ Nothing is paused or changed. You need the right to read Secrets in all namespac
 			if w.Key, err = readSigningKey(signingKey); err != nil {
 				return err
 			}
-			if w.From, err = a.wholeCluster(); err != nil {
+			if w.From, err = wholeCluster(env.access); err != nil {
 				return err
 			}
 			if watch {
@@ -138,7 +138,7 @@ type restoreOptions struct {
 	unpause, oldStopped bool
 }
 
-func newRestoreCommand(t terminal, a *access) *cobra.Command {
+func newRestoreCommand(env terminal) *cobra.Command {
 	o := &restoreOptions{}
 	cmd := &cobra.Command{
 		Use:   "restore BACKUP|TARGET --identity KEYS --public-key FILE",
@@ -153,17 +153,17 @@ If the command is interrupted, run it again.`,
 			if err := o.keys.read(); err != nil {
 				return err
 			}
-			m, err := a.wholeCluster()
+			m, err := wholeCluster(env.access)
 			if err != nil {
 				return err
 			}
 			ctx, cancel := context.WithTimeout(cmd.Context(), backup.RestoreTimeout)
 			defer cancel()
-			b, err := openBackup(ctx, t, m, args[0], &o.keys)
+			b, err := openBackup(ctx, env, m, args[0], &o.keys)
 			if err != nil {
 				return err
 			}
-			return o.restore(ctx, t, m, b)
+			return o.restore(ctx, env, m, b)
 		},
 	}
 	flags := cmd.Flags()
@@ -173,7 +173,7 @@ If the command is interrupted, run it again.`,
 	return cmd
 }
 
-func openBackup(ctx context.Context, t terminal, m *backup.Management, path string, keys *backupKeys) (*backup.Backup, error) {
+func openBackup(ctx context.Context, env terminal, m *backup.Management, path string, keys *backupKeys) (*backup.Backup, error) {
 	here, err := m.UID(ctx)
 	if err != nil {
 		return nil, explain(err, "identify the management cluster")
@@ -182,34 +182,34 @@ func openBackup(ctx context.Context, t terminal, m *backup.Management, path stri
 	if err != nil {
 		return nil, usageError("%w", err)
 	}
-	say(t.Err, "%s has %s of %s, taken %s ago",
+	env.say("%s has %s of %s, taken %s ago",
 		path, text.Count(len(b.Objects), "object"), b.Source.Server, text.Duration(max(m.Clock.Since(b.TakenAt), 0).Round(time.Second)))
 	return b, nil
 }
 
-func (o *restoreOptions) restore(ctx context.Context, t terminal, m *backup.Management, b *backup.Backup) error {
-	restored, err := (&backup.Restorer{Into: m, Unpause: o.unpause, OldStopped: o.oldStopped, Say: t.say, Explain: explain}).Run(ctx, b)
+func (o *restoreOptions) restore(ctx context.Context, env terminal, m *backup.Management, b *backup.Backup) error {
+	restored, err := (&backup.Restorer{Into: m, Unpause: o.unpause, OldStopped: o.oldStopped, Say: env.say, Explain: explain}).Run(ctx, b)
 	if err != nil {
 		return err
 	}
-	return errors.Join(withoutSecrets(restored.Incomplete), o.report(t, restored.Clusters))
+	return errors.Join(withoutSecrets(restored.Incomplete), o.report(env, restored.Clusters))
 }
 
-func (o *restoreOptions) report(t terminal, checked []backup.Checked) error {
+func (o *restoreOptions) report(env terminal, checked []backup.Checked) error {
 	problems := 0
 	for _, c := range checked {
 		switch {
 		case c.Problem != "":
 			problems++
-			say(t.Out, "%s: not managed: %s", c.Name, c.Problem)
+			env.print("%s: not managed: %s", c.Name, c.Problem)
 		case c.Paused && !o.unpause:
-			say(t.Out, "%s: paused; matches the backup", c.Name)
+			env.print("%s: paused; matches the backup", c.Name)
 		default:
-			say(t.Out, "%s: managed", c.Name)
+			env.print("%s: managed", c.Name)
 		}
 	}
 	if !o.unpause {
-		say(t.Err, "make sure that the old management cluster cannot come back, then repeat this command with --unpause")
+		env.say("make sure that the old management cluster cannot come back, then repeat this command with --unpause")
 	}
 	if problems > 0 {
 		return fmt.Errorf("the check failed for %s. Fix the cause and repeat this command, or remove spec.paused from the Cluster yourself",

@@ -14,8 +14,7 @@ import (
 
 // managementDrill is refloat management drill.
 type managementDrill struct {
-	t      terminal
-	access *access
+	env terminal
 
 	version string
 	output  outputFormat
@@ -23,8 +22,8 @@ type managementDrill struct {
 	keys backupKeys
 }
 
-func newManagementDrillCommand(t terminal, a *access) *cobra.Command {
-	d := &managementDrill{t: t, access: a, version: assets.AnyVersion}
+func newManagementDrillCommand(env terminal) *cobra.Command {
+	d := &managementDrill{env: env, version: assets.AnyVersion}
 	cmd := &cobra.Command{
 		Use:   "drill BACKUP|TARGET --identity KEYS --public-key FILE",
 		Short: "Test a backup of the management cluster",
@@ -47,17 +46,17 @@ func (d *managementDrill) run(ctx context.Context, backups string) error {
 	if err := d.keys.read(); err != nil {
 		return err
 	}
-	live, err := d.access.wholeCluster()
+	live, err := wholeCluster(d.env.access)
 	if err != nil {
 		return err
 	}
 	result, err := (&drill.Drill{
-		Live: live, Version: d.version, Say: d.t.say, Explain: explain, Mask: withoutSecrets,
-		Connect: func(file string) (*backup.Management, error) { return (&access{kubeconfig: file}).wholeCluster() },
+		Live: live, Version: d.version, Say: d.env.say, Explain: explain, Mask: withoutSecrets,
+		Connect: func(file string) (*backup.Management, error) { return wholeCluster(&access{kubeconfig: file}) },
 		Open: func(ctx context.Context, m *backup.Management) (*backup.Backup, error) {
-			return openBackup(ctx, d.t, m, backups, &d.keys)
+			return openBackup(ctx, d.env, m, backups, &d.keys)
 		},
-		Step: func(name string) func(error) { return showStep(d.t.Err, name) },
+		Step: func(name string) func(error) { return showStep(d.env.Err, name) },
 	}).Run(ctx)
 	if err != nil {
 		return err
@@ -65,25 +64,25 @@ func (d *managementDrill) run(ctx context.Context, backups string) error {
 	if err := d.print(result); err != nil || result.Passed {
 		return err
 	}
-	return &exitError{code: exitFailed} // the result has the reasons
+	return errFailed // the result has the reasons
 }
 
 func (d *managementDrill) print(result *backup.Drill) error {
 	if d.output.structured() {
-		return d.output.write(d.t.Out, result)
+		return d.output.write(d.env.Out, result)
 	}
 	for _, c := range result.Clusters {
 		if c.Problem == "" {
-			say(d.t.Out, "%s: would be adopted", c.Name)
+			d.env.print("%s: would be adopted", c.Name)
 		} else {
-			say(d.t.Out, "%s: would not be adopted: %s", c.Name, c.Problem)
+			d.env.print("%s: would not be adopted: %s", c.Name, c.Problem)
 		}
 	}
 	for _, note := range result.Notes {
-		say(d.t.Out, "note: %s", note)
+		d.env.print("note: %s", note)
 	}
 	for _, problem := range result.Problems {
-		say(d.t.Out, "problem: %s", problem)
+		d.env.print("problem: %s", problem)
 	}
 	verdict := "✗ drill failed"
 	if result.Passed {
@@ -93,7 +92,7 @@ func (d *managementDrill) print(result *backup.Drill) error {
 		verdict += fmt.Sprintf(": %d of %s would be adopted; restore time %s; backup of %s", result.Adopted(),
 			text.Count(len(result.Clusters), "cluster"), text.Seconds(result.RestoreTime.Duration), localTime(result.Backup.TakenAt))
 	}
-	say(d.t.Out, "%s", verdict)
+	d.env.print("%s", verdict)
 	return nil
 }
 

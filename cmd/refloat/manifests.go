@@ -7,7 +7,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 )
 
-func newManifestsCommand(t terminal) *cobra.Command {
+func newManifestsCommand(env terminal) *cobra.Command {
 	var image string
 	cmd := &cobra.Command{
 		Use:   "manifests --image IMAGE",
@@ -16,7 +16,7 @@ func newManifestsCommand(t terminal) *cobra.Command {
 points, in the namespace refloat-system. This needs no cluster. For other settings, use the Helm
 chart, or patch the output with kustomize.`,
 		Example: "  refloat management manifests --image registry.example.com/refloat:v1.0.0 | kubectl apply --server-side -f -",
-		Args:    noArgsOr("argument"),
+		Args:    noArgs,
 		RunE: func(*cobra.Command, []string) error {
 			if image == "" {
 				return usageError("--image is required. To build an image: make image")
@@ -32,7 +32,7 @@ chart, or patch the output with kustomize.`,
 			if err != nil {
 				return err
 			}
-			_, err = t.Out.Write(documents)
+			_, err = env.Out.Write(documents)
 			return err
 		},
 	}

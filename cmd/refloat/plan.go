@@ -74,7 +74,7 @@ type planOptions struct {
 	output outputFormat
 }
 
-func newPlanCommand(t terminal, a *access) *cobra.Command {
+func newPlanCommand(env terminal) *cobra.Command {
 	o := &planOptions{}
 	cmd := &cobra.Command{
 		Use:   "plan PLAN | -f FILE | --git URL_OR_DIR --path PATH",
@@ -86,11 +86,11 @@ work tree at its HEAD commit.`,
   refloat plan --git . --path deploy`,
 		Args: func(_ *cobra.Command, args []string) error { return o.checkArgs(args) },
 		RunE: func(cmd *cobra.Command, args []string) error {
-			snapshot, paths, err := o.open(cmd.Context(), a, args)
+			snapshot, paths, err := o.open(cmd.Context(), env, args)
 			if err != nil {
 				return err
 			}
-			return o.show(cmd.Context(), t, snapshot, paths)
+			return o.show(cmd.Context(), env, snapshot, paths)
 		},
 	}
 	flags := cmd.Flags()
@@ -125,13 +125,13 @@ func (o *planOptions) checkArgs(args []string) error {
 }
 
 // open fetches the repository.
-func (o *planOptions) open(ctx context.Context, a *access, args []string) (*source.Snapshot, []string, error) {
+func (o *planOptions) open(ctx context.Context, env terminal, args []string) (*source.Snapshot, []string, error) {
 	if o.git != "" {
 		o.own.URL = o.git
 		snapshot, err := openRepository(ctx, o.git, o.ref)
 		return snapshot, o.paths, err
 	}
-	plan, err := o.readPlan(ctx, a, args)
+	plan, err := o.readPlan(ctx, env, args)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -178,11 +178,11 @@ func secretOf(src v1beta1.GitSource) string {
 	return ""
 }
 
-func (o *planOptions) readPlan(ctx context.Context, a *access, args []string) (*v1beta1.RecoveryPlan, error) {
+func (o *planOptions) readPlan(ctx context.Context, env terminal, args []string) (*v1beta1.RecoveryPlan, error) {
 	if o.file != "" {
 		return readPlanFile(o.file)
 	}
-	_, plan, err := a.plan(ctx, args[0])
+	_, plan, err := env.plan(ctx, args[0])
 	return plan, err
 }
 
@@ -252,15 +252,15 @@ func noSuchRef(err error, ref string, dir fs.FileInfo) error {
 }
 
 // show renders the manifests and prints their order. Variables can put private values into any name.
-func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Snapshot, paths []string) error {
-	rendered, err := o.render(ctx, t, snapshot, paths)
+func (o *planOptions) show(ctx context.Context, env terminal, snapshot *source.Snapshot, paths []string) error {
+	rendered, err := o.render(ctx, env, snapshot, paths)
 	if err != nil {
 		return err
 	}
 	var printed strings.Builder
-	out := t.Out
-	t.Out = &printed
-	if err := o.showOrder(t, snapshot, rendered); err != nil {
+	out := env.Out
+	env.Out = &printed
+	if err := o.showOrder(env, snapshot, rendered); err != nil {
 		return err
 	}
 	if !o.output.structured() {
@@ -270,7 +270,7 @@ func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Sna
 	return err
 }
 
-func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered *preview) error {
+func (o *planOptions) showOrder(env terminal, snapshot *source.Snapshot, rendered *preview) error {
 	options, cluster, changes := rendered.options, rendered.cluster, rendered.changes
 	hasBootstrapSecret := func(namespace string) bool {
 		return slices.ContainsFunc(o.existing(options), func(id manifests.ID) bool { return id.Namespace == namespace })
@@ -287,7 +287,7 @@ func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered 
 	}
 	view := graph.View()
 	if o.output.structured() {
-		return o.output.write(t.Out, planView{
+		return o.output.write(env.Out, planView{
 			Commit:  snapshot.Commit,
 			Digest:  rendered.Digest,
 			Follows: rendered.Follows,
@@ -300,12 +300,12 @@ func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered 
 	if snapshot.Commit != "" {
 		from = fmt.Sprintf("%s at commit %.12s", snapshot.Ref, snapshot.Commit)
 	}
-	_, err = fmt.Fprintf(t.Out, "%sread from %s%s\n%s\n%s",
+	_, err = fmt.Fprintf(env.Out, "%sread from %s%s\n%s\n%s",
 		o.drillText(changes), from, addedBy(changes), followsText(rendered.Follows), clusterText(cluster))
 	if err != nil {
 		return err
 	}
-	return text.Write(t.Out, view)
+	return text.Write(env.Out, view)
 }
 
 // withSkipped adds to an error about missing CRDs that the skipped charts may have them.
@@ -322,12 +322,12 @@ func withSkipped(err error, rendered *gitops.Result, offline bool) error {
 
 // warn prints warnings about uncommitted changes, which are ignored, and about charts that were
 // skipped and may contain missing definitions.
-func warn(t terminal, warnings []string, skipped []gitops.Skipped) {
+func warn(env terminal, warnings []string, skipped []gitops.Skipped) {
 	for _, warning := range warnings {
-		say(t.Err, "warning: %s", warning)
+		env.say("warning: %s", warning)
 	}
 	for _, s := range skipped {
-		say(t.Err, "skipped: %s", s.Reason)
+		env.say("skipped: %s", s.Reason)
 	}
 }
 

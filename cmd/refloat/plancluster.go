@@ -52,7 +52,7 @@ func clusterPath(
 
 // cluster returns the Cluster API manifests of the plan; none without a plan.
 func (o *planOptions) cluster(
-	ctx context.Context, t terminal, snapshot *source.Snapshot, options gitops.Options,
+	ctx context.Context, env terminal, snapshot *source.Snapshot, options gitops.Options,
 ) (*engine.ClusterPath, error) {
 	if o.plan == nil {
 		return &engine.ClusterPath{}, nil
@@ -61,7 +61,7 @@ func (o *planOptions) cluster(
 	if err != nil {
 		return nil, badInput(withFlag(err))
 	}
-	warn(t, m.Notes, nil)
+	warn(env, m.Notes, nil)
 	return &engine.ClusterPath{Objects: m.Sources(), Live: m.Live()}, nil
 }
 

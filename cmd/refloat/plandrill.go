@@ -14,7 +14,7 @@ import (
 // drilled applies the changes of a drill to the manifests, with --drill. If the plan has spec.data, it also says what
 // is kept.
 func (o *planOptions) drilled(
-	t terminal, state *gitops.Result, cluster *engine.ClusterPath, options gitops.Options,
+	env terminal, state *gitops.Result, cluster *engine.ClusterPath, options gitops.Options,
 ) (changes []drill.Change, err error) {
 	request := engine.RenderRequest{BootstrapSecrets: options.BootstrapSecrets}
 	if o.drill && o.spec.Drill.Profile != v1beta1.ProfileNone {
@@ -36,7 +36,7 @@ func (o *planOptions) drilled(
 	case plan != nil:
 		kept, _ := plan.Describe()
 		for _, line := range kept {
-			say(t.Err, "data: %s", state.Private.Scrub(line))
+			env.say("data: %s", state.Private.Scrub(line))
 		}
 	}
 	return changes, nil

@@ -61,26 +61,26 @@ func (p *pointFlags) selector() (*v1beta1.PointSelector, error) {
 }
 
 // getPoints prints the recovery points that the status of a plan lists.
-func getPoints(ctx context.Context, t terminal, a *access, o getOptions) error {
+func getPoints(ctx context.Context, env terminal, o getOptions) error {
 	if o.name == "" || o.all {
 		return usageError("give the name of one plan, without --all-namespaces: refloat get points PLAN")
 	}
-	_, plan, err := a.plan(ctx, o.name)
+	_, plan, err := env.plan(ctx, o.name)
 	if err != nil {
 		return err
 	}
 	points := append([]v1beta1.RecoveryPoint{}, plan.Status.Points...)
 	if o.output.structured() {
-		return o.output.write(t.Out, points)
+		return o.output.write(env.Out, points)
 	}
 	if len(points) == 0 {
-		say(t.Err, "plan %s has no recovery points. If the controller has a store, each verified rebuild or drill adds one", plan.Name)
+		env.say("plan %s has no recovery points. If the controller has a store, each verified rebuild or drill adds one", plan.Name)
 		return nil
 	}
 	rows := [][]string{{"NAME", "COMMIT", "VERIFIED", "DATA", "RUN", "AGE"}}
 	for _, p := range points {
 		if p.Time == nil {
-			say(t.Err, "%s", text.Line(p.Problem, 1024))
+			env.say("%s", text.Line(p.Problem, 1024))
 			continue
 		}
 		verified := fmt.Sprint(p.Verified)
@@ -89,5 +89,5 @@ func getPoints(ctx context.Context, t terminal, a *access, o getOptions) error {
 		}
 		rows = append(rows, []string{p.Name, fmt.Sprintf("%.12s", p.Commit), verified, cmp.Or(string(p.Data), none), p.Run, age(p.Time.Time)})
 	}
-	return writeTable(t.Out, rows)
+	return writeTable(env.Out, rows)
 }

@@ -44,7 +44,7 @@ type promotionView struct {
 	Promoted bool        `json:"promoted"`
 }
 
-func newPromoteCommand(t terminal, a *access) *cobra.Command {
+func newPromoteCommand(env terminal) *cobra.Command {
 	o := &promoteOptions{}
 	cmd := &cobra.Command{
 		Use:   "promote PLAN",
@@ -64,7 +64,7 @@ Exit codes: 0 the commit can be or was promoted, or the plan already has it; 1 r
 			if o.commit != "" && !fullCommit.MatchString(o.commit) {
 				return usageError("--commit must be the full hash of a commit, not %q", o.commit)
 			}
-			return o.run(cmd.Context(), t, a, args[0])
+			return o.run(cmd.Context(), env, args[0])
 		},
 	}
 	cmd.Flags().StringVar(&o.commit, "commit", "", "full hash of the commit to promote (default: the newest that qualifies)")
@@ -74,8 +74,8 @@ Exit codes: 0 the commit can be or was promoted, or the plan already has it; 1 r
 	return cmd
 }
 
-func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name string) error {
-	c, plan, err := a.plan(ctx, name)
+func (o *promoteOptions) run(ctx context.Context, env terminal, name string) error {
+	c, plan, err := env.plan(ctx, name)
 	if err != nil {
 		return orUnknown(err)
 	}
@@ -101,16 +101,16 @@ func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name st
 		Current:    src.Ref.Commit,
 		Candidates: promotion.Candidates(src, origin, record, running, time.Now()),
 	}
-	err = o.promote(ctx, t, c, plan, v)
-	if written := v.write(t.Out, o.output); err != nil || written != nil {
+	err = o.promote(ctx, env, c, plan, v)
+	if written := v.write(env.Out, o.output); err != nil || written != nil {
 		return cmp.Or(err, written)
 	}
-	say(t.Err, "%s", o.next(v, plan.Namespace))
+	env.say("%s", o.next(v, plan.Namespace))
 	return nil
 }
 
 // promote fills in the view, and writes the commit to the plan if the user approved it.
-func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Client, plan *v1beta1.RecoveryPlan, v *promotionView) error {
+func (o *promoteOptions) promote(ctx context.Context, env terminal, c client.Client, plan *v1beta1.RecoveryPlan, v *promotionView) error {
 	to := promotion.Choose(v.Candidates, o.commit)
 	switch {
 	case to == nil && o.commit == "":
@@ -132,12 +132,12 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 	}
 	standbys, err := promotion.Standbys(ctx, c, plan, to.Commit)
 	for _, name := range standbys {
-		say(t.Err, "warning: plan %s takes over in a failover, but does not have this commit; promote it, too", name)
+		env.say("warning: plan %s takes over in a failover, but does not have this commit; promote it, too", name)
 	}
 	if err != nil {
 		return orUnknown(err)
 	}
-	warn(t, preview.Warnings, nil)
+	warn(env, preview.Warnings, nil)
 	v.Commit, v.Commits, v.Objects = to.Commit, preview.Added, differenceOf(preview.Commit, preview.Verification)
 	if !o.approve {
 		return nil

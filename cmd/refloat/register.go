@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 )
 
-func newRegisterCommand(t terminal, a *access) *cobra.Command {
+func newRegisterCommand(env terminal) *cobra.Command {
 	var only string
 	cmd := &cobra.Command{
 		Use: "register PLAN", Short: "Register a running cluster with the hubs of its plan",
@@ -27,14 +27,14 @@ and the hubs. Otherwise it asks the controller, which needs the role refloat-ope
 
 Exit codes: 0 all hubs have the cluster; 1 one does not; 2 wrong usage.`,
 		Args: oneArg("the name of a plan"),
-		RunE: func(cmd *cobra.Command, args []string) error { return register(cmd.Context(), t, a, args[0], only) },
+		RunE: func(cmd *cobra.Command, args []string) error { return register(cmd.Context(), env, args[0], only) },
 	}
 	cmd.Flags().StringVar(&only, "hub", "", "name of one hub (default: all)")
 	return cmd
 }
 
-func register(ctx context.Context, t terminal, a *access, name, only string) error {
-	c, plan, err := a.plan(ctx, name)
+func register(ctx context.Context, env terminal, name, only string) error {
+	c, plan, err := env.plan(ctx, name)
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func register(ctx context.Context, t terminal, a *access, name, only string) err
 	if len(hubs) == 0 {
 		return usageError("plan %s has no %s in spec.hubs", name, strings.TrimSpace("hub "+only))
 	}
-	registerWith, err := registrarFor(ctx, t, a, c, plan)
+	registerWith, err := registrarFor(ctx, env, c, plan)
 	if err != nil {
 		return err
 	}
@@ -50,13 +50,13 @@ func register(ctx context.Context, t terminal, a *access, name, only string) err
 	for _, h := range hubs {
 		result, err := registerWith(h)
 		if err != nil {
-			say(t.Err, "hub %s: %v", h.Name, err)
+			env.say("hub %s: %v", h.Name, err)
 			failed = append(failed, h.Name)
 			continue
 		}
-		say(t.Out, "hub %s: %s", h.Name, result.Message)
+		env.print("hub %s: %s", h.Name, result.Message)
 		if result.Warning != "" {
-			say(t.Err, "warning: hub %s: %s", h.Name, result.Warning)
+			env.say("warning: hub %s: %s", h.Name, result.Warning)
 		}
 	}
 	if len(failed) > 0 {
@@ -67,7 +67,7 @@ func register(ctx context.Context, t terminal, a *access, name, only string) err
 
 // registrarFor returns a function that registers the cluster of a plan with one hub.
 func registrarFor(
-	ctx context.Context, t terminal, a *access, c client.Client, plan *v1beta1.RecoveryPlan,
+	ctx context.Context, env terminal, c client.Client, plan *v1beta1.RecoveryPlan,
 ) (func(v1beta1.Hub) (recovery.Answer, error), error) {
 	if ask := askerFor(ctx, c, plan); ask != nil {
 		return func(h v1beta1.Hub) (recovery.Answer, error) {
@@ -75,12 +75,12 @@ func registrarFor(
 			return recovery.Answer{Message: strings.Join(answer.Lines, "; "), Warning: strings.Join(answer.Warnings, "; ")}, err
 		}, nil
 	}
-	management, err := a.config()
+	management, err := env.config()
 	if err != nil {
 		return nil, err
 	}
 	registrar, err := controller.NewRegistrar(ctx, c, management, plan)
 	return func(h v1beta1.Hub) (recovery.Answer, error) {
-		return registrar.Register(ctx, h, func(reason string) { say(t.Err, "hub %s: waiting: %s", h.Name, reason) })
+		return registrar.Register(ctx, h, func(reason string) { env.say("hub %s: waiting: %s", h.Name, reason) })
 	}, err
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
-func newRenderCommand(t terminal, a *access) *cobra.Command {
+func newRenderCommand(env terminal) *cobra.Command {
 	o := &planOptions{unapplied: true}
 	var showSecrets bool
 	var images imageFlags
@@ -46,19 +46,19 @@ Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repositor
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.lenient = images.enabled
-			snapshot, paths, err := o.open(cmd.Context(), a, args)
+			snapshot, paths, err := o.open(cmd.Context(), env, args)
 			if err != nil {
 				return err
 			}
-			rendered, err := o.render(cmd.Context(), t, snapshot, paths)
+			rendered, err := o.render(cmd.Context(), env, snapshot, paths)
 			if err != nil {
 				return err
 			}
 			if images.enabled {
-				return images.show(cmd.Context(), t, o, rendered, snapshot.Commit)
+				return images.show(cmd.Context(), env, o, rendered, snapshot.Commit)
 			}
 			objects := slices.DeleteFunc(rendered.Objects, manifests.Object.NeverWritten)
-			return writeManifests(t.Out, o.output, rendered.printable(objects, showSecrets))
+			return writeManifests(env.Out, o.output, rendered.printable(objects, showSecrets))
 		},
 	}
 	flags := cmd.Flags()
@@ -79,13 +79,13 @@ type preview struct {
 }
 
 // render renders the manifests and prints the warnings.
-func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.Snapshot, paths []string) (*preview, error) {
+func (o *planOptions) render(ctx context.Context, env terminal, snapshot *source.Snapshot, paths []string) (*preview, error) {
 	options, err := o.expandOptions()
 	if err != nil {
 		return nil, err
 	}
-	warn(t, snapshot.Warnings, nil) // print warnings before errors, because they can explain them
-	cluster, err := o.cluster(ctx, t, snapshot, options)
+	warn(env, snapshot.Warnings, nil) // print warnings before errors, because they can explain them
+	cluster, err := o.cluster(ctx, env, snapshot, options)
 	if err != nil {
 		return nil, err
 	}
@@ -97,11 +97,11 @@ func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.S
 		return nil, badInput(withFlag(err))
 	}
 	o.state.detected(rendered)
-	changes, err := o.drilled(t, rendered, cluster, options)
+	changes, err := o.drilled(env, rendered, cluster, options)
 	if err != nil {
 		return nil, err
 	}
-	warn(t, manifests.Lines(rendered.Warnings), rendered.Skipped)
+	warn(env, manifests.Lines(rendered.Warnings), rendered.Skipped)
 	return &preview{Result: rendered, options: options, cluster: cluster.Objects, changes: changes}, nil
 }
 

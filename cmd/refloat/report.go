@@ -31,7 +31,7 @@ type reportOptions struct {
 	store      storeFlags
 }
 
-func newReportCommand(t terminal, a *access) *cobra.Command {
+func newReportCommand(env terminal) *cobra.Command {
 	o := reportOptions{}
 	cmd := &cobra.Command{
 		Use:   "report RUN|PLAN | -l SELECTOR | --trend PLAN | --since DATE [PLAN]",
@@ -57,13 +57,13 @@ Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown
 			}
 			switch {
 			case o.selector != "":
-				return reportSelected(cmd.Context(), t, a, &o)
+				return reportSelected(cmd.Context(), env, &o)
 			case o.since != "":
-				return reportSince(cmd.Context(), t, a, &o, name)
+				return reportSince(cmd.Context(), env, &o, name)
 			case o.trend:
-				return reportTrend(cmd.Context(), t, a, &o, name)
+				return reportTrend(cmd.Context(), env, &o, name)
 			}
-			return reportRun(cmd.Context(), t, a, &o, name)
+			return reportRun(cmd.Context(), env, &o, name)
 		},
 	}
 	flags := cmd.Flags()
@@ -173,8 +173,8 @@ func loadReport(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun) 
 	return report.Current(run, r), nil
 }
 
-func reportRun(ctx context.Context, t terminal, a *access, o *reportOptions, name string) error {
-	r, err := o.load(ctx, t, a, name)
+func reportRun(ctx context.Context, env terminal, o *reportOptions, name string) error {
+	r, err := o.load(ctx, env, name)
 	if err != nil {
 		return err
 	}
@@ -184,21 +184,21 @@ func reportRun(ctx context.Context, t terminal, a *access, o *reportOptions, nam
 			return fmt.Errorf("write the report: %w", err)
 		}
 		for _, f := range files {
-			say(t.Err, "written: %s", f)
+			env.say("written: %s", f)
 		}
 	}
-	return o.format.write(t.Out, r)
+	return o.format.write(env.Out, r)
 }
 
-func (o *reportOptions) load(ctx context.Context, t terminal, a *access, name string) (*report.Report, error) {
+func (o *reportOptions) load(ctx context.Context, env terminal, name string) (*report.Report, error) {
 	if len(o.files) > 0 {
 		return readReport(o.files[0])
 	}
-	c, namespace, err := a.connect()
+	c, namespace, err := env.connect()
 	if err != nil {
 		return nil, err
 	}
-	run, err := findRun(ctx, t, c, client.ObjectKey{Namespace: namespace, Name: name}, true)
+	run, err := findRun(ctx, env, c, client.ObjectKey{Namespace: namespace, Name: name}, true)
 	if err != nil {
 		return nil, err
 	}

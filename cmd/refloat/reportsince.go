@@ -25,12 +25,12 @@ type storedReports struct {
 }
 
 // reportSince prints the reports that the store has since a date. It needs no management cluster.
-func reportSince(ctx context.Context, t terminal, a *access, o *reportOptions, plan string) error {
-	q, err := o.query(a, plan)
+func reportSince(ctx context.Context, env terminal, o *reportOptions, plan string) error {
+	q, err := o.query(env, plan)
 	if err != nil {
 		return err
 	}
-	library, err := o.store.open(a)
+	library, err := o.store.open(env)
 	if err != nil {
 		return err
 	}
@@ -46,9 +46,9 @@ func reportSince(ctx context.Context, t terminal, a *access, o *reportOptions, p
 	}
 	for _, problem := range problems {
 		found.Problems = append(found.Problems, problem.Error())
-		say(t.Err, "%v", problem)
+		env.say("%v", problem)
 	}
-	if err := found.write(t, o.format); err != nil {
+	if err := found.write(env, o.format); err != nil {
 		return orUnknown(err)
 	}
 	switch {
@@ -57,7 +57,7 @@ func reportSince(ctx context.Context, t terminal, a *access, o *reportOptions, p
 	case len(found.rows) == 0:
 		return orUnknown(fmt.Errorf("the store has no reports of %s since %s", cmp.Or(plan, "any plan")+inNamespace(q.Plan.Namespace), o.since))
 	}
-	say(t.Err, "Checked %s: each signature is valid, and no link is broken. "+
+	env.say("Checked %s: each signature is valid, and no link is broken. "+
 		"This cannot show whether a report was removed before its plan's next run, or whether a run could not store its report.",
 		text.Count(len(found.rows), "report"))
 	return nil
@@ -70,7 +70,7 @@ func inNamespace(namespace string) string {
 	return " in namespace " + namespace
 }
 
-func (o *reportOptions) query(a *access, plan string) (q point.ReportQuery, err error) {
+func (o *reportOptions) query(env terminal, plan string) (q point.ReportQuery, err error) {
 	if q.Since, err = time.Parse(time.DateOnly, o.since); err != nil {
 		if q.Since, err = time.Parse(time.RFC3339, o.since); err != nil {
 			return q, usageError("--since %q must be a date or a time with a zone, such as 2026-03-01 or 2026-03-01T18:00:00Z", o.since)
@@ -80,7 +80,7 @@ func (o *reportOptions) query(a *access, plan string) (q point.ReportQuery, err 
 		return q, nil
 	}
 	q.Plan.Name = plan
-	if q.Plan.Namespace, _, err = a.loader().Namespace(); err != nil {
+	if q.Plan.Namespace, _, err = env.loader().Namespace(); err != nil {
 		return q, usageError("no kubeconfig names a namespace. Add --namespace or --all-namespaces")
 	}
 	return q, nil
@@ -104,14 +104,14 @@ func (s *storedReports) addRow(stored point.Report) error {
 	return nil
 }
 
-func (s *storedReports) write(t terminal, format reportFormat) error {
+func (s *storedReports) write(env terminal, format reportFormat) error {
 	if format != "" {
-		return outputFormat(format).write(t.Out, s)
+		return outputFormat(format).write(env.Out, s)
 	}
 	if len(s.rows) == 0 {
 		return nil
 	}
 	slices.SortStableFunc(s.rows, func(a, b []string) int { return cmp.Compare(a[0], b[0]) })
 	header := []string{"FINISHED", "PLAN", "RUN", "OPERATION", "RESULT", "RECOVERY TIME", "COMMIT", "REQUESTED BY"}
-	return writeTable(t.Out, append([][]string{header}, s.rows...))
+	return writeTable(env.Out, append([][]string{header}, s.rows...))
 }

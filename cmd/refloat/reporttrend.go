@@ -17,25 +17,25 @@ import (
 const maxTrend = 100
 
 // reportTrend prints the trend of the recovery times of a plan.
-func reportTrend(ctx context.Context, t terminal, a *access, o *reportOptions, plan string) error {
-	trend, err := o.trendOf(ctx, a, plan)
+func reportTrend(ctx context.Context, env terminal, o *reportOptions, plan string) error {
+	trend, err := o.trendOf(ctx, env, plan)
 	if err != nil {
 		return err
 	}
 	switch o.format {
 	case "html":
-		return html.WriteTrend(t.Out, trend)
+		return html.WriteTrend(env.Out, trend)
 	case "json", "yaml":
-		return outputFormat(o.format).write(t.Out, trend)
+		return outputFormat(o.format).write(env.Out, trend)
 	}
-	return trend.WriteText(t.Out)
+	return trend.WriteText(env.Out)
 }
 
-func (o *reportOptions) trendOf(ctx context.Context, a *access, plan string) (*report.Trend, error) {
+func (o *reportOptions) trendOf(ctx context.Context, env terminal, plan string) (*report.Trend, error) {
 	if len(o.files) > 0 {
 		return trendOfFiles(o.files)
 	}
-	c, found, err := a.plan(ctx, plan)
+	c, found, err := env.plan(ctx, plan)
 	if err != nil {
 		return nil, err
 	}

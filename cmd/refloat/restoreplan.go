@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
-func newRestorePlanCommand(t terminal, a *access) *cobra.Command {
+func newRestorePlanCommand(env terminal) *cobra.Command {
 	store, choice := &storeFlags{}, &pointFlags{}
 	cmd := &cobra.Command{
 		Use: "restore [PLAN] --store URL --store-key FILE", Short: "Get a plan and its Secrets back from the store",
@@ -28,14 +28,14 @@ Then create the cluster: refloat rebuild PLAN --last-verified
 If the old cluster may still run, use 'refloat management restore' instead.`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			points, err := store.open(a)
+			points, err := store.open(env)
 			if err != nil {
 				return err
 			}
 			if len(args) == 0 {
-				return listStoredPlans(cmd.Context(), t, points)
+				return listStoredPlans(cmd.Context(), env, points)
 			}
-			return restorePlan(cmd.Context(), t, a, points, args[0], choice)
+			return restorePlan(cmd.Context(), env, points, args[0], choice)
 		},
 	}
 	store.add(cmd.Flags())
@@ -43,26 +43,26 @@ If the old cluster may still run, use 'refloat management restore' instead.`,
 	return cmd
 }
 
-func listStoredPlans(ctx context.Context, t terminal, points *point.Library) error {
+func listStoredPlans(ctx context.Context, env terminal, points *point.Library) error {
 	plans, unreadable, err := points.Plans(ctx)
 	if err != nil {
 		return err
 	}
 	for _, plan := range plans {
-		say(t.Out, "%s -n %s", plan.Name, plan.Namespace)
+		env.print("%s -n %s", plan.Name, plan.Namespace)
 	}
 	if len(plans) == 0 && unreadable == nil {
-		say(t.Err, "the store has no recovery points")
+		env.say("the store has no recovery points")
 	}
 	return unreadable
 }
 
-func restorePlan(ctx context.Context, t terminal, a *access, points *point.Library, name string, choice *pointFlags) error {
+func restorePlan(ctx context.Context, env terminal, points *point.Library, name string, choice *pointFlags) error {
 	selector, err := choice.selector()
 	if err != nil {
 		return err
 	}
-	c, namespace, err := a.connect()
+	c, namespace, err := env.connect()
 	if err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func restorePlan(ctx context.Context, t terminal, a *access, points *point.Libra
 	}
 	q.ID = clusters[0].ID
 	for _, earlier := range clusters[1:] {
-		say(t.Err, "warning: the store also has an earlier cluster of this plan, with its own kept Secrets. To get that one, add --before %s",
+		env.say("warning: the store also has an earlier cluster of this plan, with its own kept Secrets. To get that one, add --before %s",
 			text.Timestamp(earlier.Time.Add(time.Second)))
 	}
 	p, skipped, err := points.Choose(ctx, q)
@@ -84,18 +84,18 @@ func restorePlan(ctx context.Context, t terminal, a *access, points *point.Libra
 		return err
 	}
 	if skipped != nil {
-		say(t.Err, "warning: a newer recovery point was passed over: %v", skipped)
+		env.say("warning: a newer recovery point was passed over: %v", skipped)
 	}
-	say(t.Err, "recovery point %s has plan %s as of %s", p.Name, p.Plan.Name, text.Timestamp(p.Time))
+	env.say("recovery point %s has plan %s as of %s", p.Name, p.Plan.Name, text.Timestamp(p.Time))
 	name = p.Plan.Name // the plan may have been renamed since
-	if err := request.Restore(ctx, c, points, p, func(line string) { say(t.Out, "%s", line) }); err != nil {
+	if err := request.Restore(ctx, c, points, p, func(line string) { env.print("%s", line) }); err != nil {
 		return explain(err, "restore plan "+name)
 	}
 	from := "--last-verified"
 	if selector != nil {
 		from = fmt.Sprintf("--before %s (after an attack, add --compromised)", choice.before)
 	}
-	say(t.Err, "make sure that the old cluster %s is gone, because a new one takes over its cloud resources. "+
+	env.say("make sure that the old cluster %s is gone, because a new one takes over its cloud resources. "+
 		"A point does not know of failovers, so also make sure that no standby serves in its place. "+
 		"Then: refloat rebuild %s -n %s %s", p.Spec.Cluster.Name, name, namespace, from)
 	return nil

@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
-func newRetryCommand(t terminal, a *access) *cobra.Command {
+func newRetryCommand(env terminal) *cobra.Command {
 	o := &runOptions{}
 	cmd := &cobra.Command{
 		Use: "retry RUN", Short: "Continue a failed rebuild",
@@ -22,8 +22,8 @@ Nothing is deleted. The recovery time counts from the first attempt.
 
 ` + waitsForRun,
 		Args: oneArg(whichRun),
-		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
-			return retryRun(ctx, t, c, key, o)
+		RunE: env.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			return retryRun(ctx, env, c, key, o)
 		}),
 	}
 	o.addFlags(cmd.Flags())
@@ -31,7 +31,7 @@ Nothing is deleted. The recovery time counts from the first attempt.
 }
 
 // retryRun refuses at once what the controller would refuse, so that the plan gets no further failed run.
-func retryRun(ctx context.Context, t terminal, c client.WithWatch, key client.ObjectKey, o *runOptions) error {
+func retryRun(ctx context.Context, env terminal, c client.WithWatch, key client.ObjectKey, o *runOptions) error {
 	failed, err := readRun(ctx, c, key)
 	if err != nil {
 		return err
@@ -53,5 +53,5 @@ func retryRun(ctx context.Context, t terminal, c client.WithWatch, key client.Ob
 	op := rebuildCommand
 	op.use = "retry"
 	op.customize = func(s *v1beta1.RecoveryRunSpec) { s.Rebuild.RetryOf = failed.Name }
-	return requestRun(ctx, t, c, plan, op, o)
+	return requestRun(ctx, env, c, plan, op, o)
 }

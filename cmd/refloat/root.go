@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"strconv"
 	"strings"
@@ -18,9 +17,11 @@ import (
 )
 
 // execute runs one command line and returns its exit code.
-func execute(ctx context.Context, args []string, t terminal) int {
-	t.Err = inertUnlessSmart(t.Err, t.Getenv)
-	root := newRootCommand(t)
+func execute(ctx context.Context, args []string, env terminal) int {
+	if !env.smart() { // progress is painted on a terminal, so that stays as it is
+		env.Err = inert{env.Err}
+	}
+	root := newRootCommand(env)
 	root.SetArgs(args)
 	// After a command has started, its help does not explain the error.
 	began := false
@@ -36,22 +37,19 @@ func execute(ctx context.Context, args []string, t terminal) int {
 	if code == exitFailed && !began { // cobra's own errors about the command line have no type
 		code = exitUsage
 	}
-	exit, isExit := errors.AsType[*exitError](err)
-	if err != nil && (!isExit || exit.err != nil) {
-		fmt.Fprintf(t.Err, "refloat: %v\n", err)
+	if hasMessage(err) {
+		fmt.Fprintf(env.Err, "refloat: %v\n", err)
 		if code == exitUsage && !began {
-			fmt.Fprintf(t.Err, "See '%s --help'.\n", cmd.CommandPath())
+			fmt.Fprintf(env.Err, "See '%s --help'.\n", cmd.CommandPath())
 		}
 	}
 	return code
 }
 
-func newRootCommand(t terminal) *cobra.Command {
-	access := &access{}
-	root := &cobra.Command{
-		Use:   "refloat",
-		Short: "Rebuild Kubernetes clusters from Git",
-		Long: `Refloat rebuilds Kubernetes clusters from Git.
+func newRootCommand(env terminal) *cobra.Command {
+	env.access = &access{}
+	root := noun("refloat", "Rebuild Kubernetes clusters from Git")
+	root.Long = `Refloat rebuilds Kubernetes clusters from Git.
 
 A plan names a Git repository, the Cluster API manifests of a cluster and the directories
 with its workloads. A run rebuilds, tests or deletes the cluster once.
@@ -60,21 +58,18 @@ To start, run 'refloat demo', or 'refloat try' in a repository with manifests.
 
 Exit codes, the same for every command: 0 done; 1 failed, differs or no; 2 wrong usage or input;
 3 unknown: not everything could be checked; 4 timed out waiting, the run continues; 5 done, but
-the objective was missed.`,
-		SilenceErrors: true,
-		SilenceUsage:  true,
-		Args:          noArgsOr("command"),
-		RunE:          func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
-	}
-	root.SetIn(t.In)
-	root.SetOut(t.Out)
-	root.SetErr(t.Err)
+the objective was missed.`
+	root.SilenceErrors = true
+	root.SilenceUsage = true
+	root.SetIn(env.In)
+	root.SetOut(env.Out)
+	root.SetErr(env.Err)
 	root.SetFlagErrorFunc(wrongFlag)
 	root.Version = release.Version()
 	root.SetVersionTemplate("refloat {{.Version}}\n")
 	root.Flags().Bool("version", false, "print the version") // cobra would add -v, which means --verbose
-	access.addFlags(root.PersistentFlags())
-	for _, g := range commandGroups(t, access) {
+	env.addFlags(root.PersistentFlags())
+	for _, g := range commandGroups(env) {
 		root.AddGroup(&cobra.Group{ID: g.title, Title: g.title + ":"})
 		for _, cmd := range g.commands {
 			cmd.GroupID = g.title
@@ -84,7 +79,7 @@ the objective was missed.`,
 		root.SetCompletionCommandGroupID(g.title)
 	}
 	for _, cmd := range below(root) {
-		completeName(cmd, access)
+		completeName(cmd, env)
 	}
 	return root
 }
@@ -95,30 +90,30 @@ type commandGroup struct {
 }
 
 // commandGroups returns all commands, in the order of the help.
-func commandGroups(t terminal, a *access) []commandGroup {
+func commandGroups(env terminal) []commandGroup {
 	return []commandGroup{
 		{"Check a repository", []*cobra.Command{
-			newDemoCommand(t), newTryCommand(t), newLintCommand(t), newPlanCommand(t, a), newRenderCommand(t, a),
+			newDemoCommand(env), newTryCommand(env), newLintCommand(env), newPlanCommand(env), newRenderCommand(env),
 		}},
 		{"Rebuild, test and delete clusters", []*cobra.Command{
-			newRunCommand(t, a, rebuildCommand), newRunCommand(t, a, drillCommand), newRunCommand(t, a, teardownCommand),
-			newFailoverCommand(t, a),
+			newRunCommand(env, rebuildCommand), newRunCommand(env, drillCommand), newRunCommand(env, teardownCommand),
+			newFailoverCommand(env),
 			noun("schedule", "Simulate schedules, and wake or snooze clusters",
-				newSimulateCommand(t, a), newRunCommand(t, a, wakeCommand), newSnoozeCommand(t, a), newUnsnoozeCommand(t, a)),
+				newSimulateCommand(env), newRunCommand(env, wakeCommand), newSnoozeCommand(env), newUnsnoozeCommand(env)),
 		}},
 		{"Follow runs", []*cobra.Command{
-			newStatusCommand(t, a), newGetCommand(t, a), newWhyCommand(t, a), newReportCommand(t, a),
+			newStatusCommand(env), newGetCommand(env), newWhyCommand(env), newReportCommand(env),
 			noun("run", "Approve, reject, cancel, retry or watch a run",
-				newApproveCommand(t, a), newRejectCommand(t, a), newCancelCommand(t, a), newRetryCommand(t, a),
-				newWatchCommand(t, a), newCheckAttestationCommand(t)),
+				newApproveCommand(env), newRejectCommand(env), newCancelCommand(env), newRetryCommand(env),
+				newWatchCommand(env), newCheckAttestationCommand(env)),
 		}},
 		{"Check and manage clusters", []*cobra.Command{
-			newKubeconfigCommand(t, a), newCheckCommand(t, a), newVerifyCommand(t, a), newLossCommand(t, a),
+			newKubeconfigCommand(env), newCheckCommand(env), newVerifyCommand(env), newLossCommand(env),
 			noun("cluster", "Import, restore, hold, promote, register or release a cluster",
-				newImportCommand(t, a), newHoldCommand(t, a), newPromoteCommand(t, a), newRegisterCommand(t, a),
-				newReleaseCommand(t, a), newRestorePlanCommand(t, a)),
+				newImportCommand(env), newHoldCommand(env), newPromoteCommand(env), newRegisterCommand(env),
+				newReleaseCommand(env), newRestorePlanCommand(env)),
 		}},
-		{"Run Refloat", []*cobra.Command{newManagementCommand(t, a), newSandboxCommand(t), newVersionCommand(t)}},
+		{"Run Refloat", []*cobra.Command{newManagementCommand(env), newSandboxCommand(env), newVersionCommand(env)}},
 	}
 }
 
@@ -168,6 +163,9 @@ func wrongFlag(cmd *cobra.Command, err error) error {
 	return usageError("unknown flag --%s%s", unknown.GetSpecifiedName(), near)
 }
 
+// noArgs refuses arguments.
+var noArgs = noArgsOr("argument")
+
 // noArgsOr refuses arguments, which may be misspelled subcommands, with the usage exit code.
 func noArgsOr(want string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
@@ -209,7 +207,3 @@ func oneArg(what string) cobra.PositionalArgs {
 		return nil
 	}
 }
-
-// say writes a line for the user. Errors are ignored, because a run does not depend on the
-// terminal.
-func say(w io.Writer, format string, args ...any) { fmt.Fprintf(w, format+"\n", args...) }

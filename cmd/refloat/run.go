@@ -108,7 +108,7 @@ type runOptions struct {
 	to       string
 }
 
-func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
+func newRunCommand(env terminal, op operationCommand) *cobra.Command {
 	o := &runOptions{}
 	cmd := &cobra.Command{
 		Use:   op.use + " PLAN | -l SELECTOR | -f FILE",
@@ -116,7 +116,7 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 		Long:  op.long + "\n\n" + forSeveral + "\n\n" + waitsForRun,
 		Args:  o.onePlanOrMore,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return startRun(cmd.Context(), t, a, op, o, append(args, "")[0])
+			return startRun(cmd.Context(), env, op, o, append(args, "")[0])
 		},
 	}
 	flags := cmd.Flags()
@@ -155,7 +155,7 @@ func (o *runOptions) addFlags(flags *pflag.FlagSet) {
 	o.output.addFlag(flags)
 }
 
-func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o *runOptions, planName string) (err error) {
+func startRun(ctx context.Context, env terminal, op operationCommand, o *runOptions, planName string) (err error) {
 	if err := o.checkOverride(); err != nil {
 		return err
 	}
@@ -168,15 +168,15 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 	if err := o.checkDrill(op); err != nil {
 		return err
 	}
-	c, namespace, err := a.connect()
+	c, namespace, err := env.connect()
 	if err != nil {
 		return err
 	}
 	if o.file != "" {
-		return startFile(ctx, t, c, namespace, op, o)
+		return startFile(ctx, env, c, namespace, op, o)
 	}
 	if o.selector != "" {
-		return startSeveral(ctx, t, c, namespace, op, o, func(plan *v1beta1.RecoveryPlan) (planRequest, error) {
+		return startSeveral(ctx, env, c, namespace, op, o, func(plan *v1beta1.RecoveryPlan) (planRequest, error) {
 			return o.requestFor(ctx, c, plan, op)
 		})
 	}
@@ -188,27 +188,27 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 		return err
 	}
 	if o.compromised && op.operation == v1beta1.OperationRebuild {
-		return rebuildCompromised(ctx, t, c, plan, op, o)
+		return rebuildCompromised(ctx, env, c, plan, op, o)
 	}
-	return startPlan(ctx, t, c, plan, op, o)
+	return startPlan(ctx, env, c, plan, op, o)
 }
 
 // startPlan starts the run of one plan, unless it is already running or has nothing to do.
-func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions) error {
+func startPlan(ctx context.Context, env terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions) error {
 	if op.confirm || op.keep {
 		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
-			return attach(ctx, t, c, run, op, o)
+			return attach(ctx, env, c, run, op, o)
 		}
 	}
 	down := op.confirm && request.Down(ctx, c, plan)
 	switch unconfirmed := down && o.confirmed == ""; {
 	case unconfirmed && op.operation == v1beta1.OperationTeardown:
-		say(t.Err, "cluster %s does not exist; nothing was changed. To delete objects that it left behind, add --confirm %[1]s",
+		env.say("cluster %s does not exist; nothing was changed. To delete objects that it left behind, add --confirm %[1]s",
 			plan.Spec.Cluster.Name)
 		return nil
 	case unconfirmed:
 		// The run gets no UID, so it fails if the cluster appears before it starts.
-		say(t.Err, "cluster %s does not exist; creating it", plan.Spec.Cluster.Name)
+		env.say("cluster %s does not exist; creating it", plan.Spec.Cluster.Name)
 	case op.confirm:
 		var err error
 		if op.expect, err = request.Expect(ctx, c, plan); err != nil {
@@ -220,38 +220,38 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1beta
 			}
 		}
 		statement := consent.OfPlans(plan, plan, op.operation, !o.ungraceful)
-		if err := confirm(t, op, plan.Namespace, statement, o.confirmed); err != nil {
+		if err := confirm(env, op, plan.Namespace, statement, o.confirmed); err != nil {
 			return err
 		}
 		if down && op.operation == v1beta1.OperationTeardown {
-			say(t.Err, "cluster %s does not exist; the run only deletes objects that it left behind", plan.Spec.Cluster.Name)
+			env.say("cluster %s does not exist; the run only deletes objects that it left behind", plan.Spec.Cluster.Name)
 		}
 	}
 	if o.file == "" {
-		return requestRun(ctx, t, c, plan, op, o)
+		return requestRun(ctx, env, c, plan, op, o)
 	}
 	if op.operation == v1beta1.OperationDrill { // it leaves the stored plan as it is
-		return drillFile(ctx, t, c, plan, op, o)
+		return drillFile(ctx, env, c, plan, op, o)
 	}
-	stored, err := writePlan(ctx, t, c, plan, o.file)
+	stored, err := writePlan(ctx, env, c, plan, o.file)
 	if err != nil {
 		return err
 	}
-	return requestRun(ctx, t, c, stored, op, o)
+	return requestRun(ctx, env, c, stored, op, o)
 }
 
 // requestRun creates the run and watches it.
 func requestRun(
-	ctx context.Context, t terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions,
+	ctx context.Context, env terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions,
 ) error {
 	if op.keep {
-		return wake(ctx, t, c, plan, op, o)
+		return wake(ctx, env, c, plan, op, o)
 	}
 	run, err := request.Run(ctx, c, plan, op.use, o.spec(op))
 	if err != nil {
 		return notCreated(err)
 	}
-	return followNew(ctx, t, c, run, op, o)
+	return followNew(ctx, env, c, run, op, o)
 }
 
 func (o *runOptions) spec(op operationCommand) v1beta1.RecoveryRunSpec {
@@ -275,18 +275,18 @@ func (o *runOptions) spec(op operationCommand) v1beta1.RecoveryRunSpec {
 	return spec
 }
 
-func wake(ctx context.Context, t terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions) error {
+func wake(ctx context.Context, env terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions) error {
 	run, created, err := request.Wake(ctx, c, plan, o.reason, o.point)
 	switch {
 	case err != nil:
 		return notCreated(err)
 	case run == nil:
-		say(t.Err, "cluster %s is already running. To compare it with Git: refloat verify %s", plan.Spec.Cluster.Name, plan.Name)
+		env.say("cluster %s is already running. To compare it with Git: refloat verify %s", plan.Spec.Cluster.Name, plan.Name)
 		return nil
 	case !created:
-		return attach(ctx, t, c, run, op, o)
+		return attach(ctx, env, c, run, op, o)
 	}
-	return followNew(ctx, t, c, run, op, o)
+	return followNew(ctx, env, c, run, op, o)
 }
 
 // notCreated explains an error from the creation of a run.
@@ -298,21 +298,21 @@ func notCreated(err error) error {
 }
 
 // followNew announces a run that the command created, and watches it.
-func followNew(ctx context.Context, t terminal, c client.WithWatch, run *v1beta1.RecoveryRun, op operationCommand, o *runOptions) error {
-	say(t.Err, "%s of plan %s/%s: run %s", op.use, run.Namespace, run.Spec.PlanRef.Name, run.Name)
-	return o.followOrPrint(ctx, t, c, run, "created")
+func followNew(ctx context.Context, env terminal, c client.WithWatch, run *v1beta1.RecoveryRun, op operationCommand, o *runOptions) error {
+	env.say("%s of plan %s/%s: run %s", op.use, run.Namespace, run.Spec.PlanRef.Name, run.Name)
+	return o.followOrPrint(ctx, env, c, run, "created")
 }
 
 // followOrPrint follows a run. With --detach, it only prints the run and its state.
-func (o *runOptions) followOrPrint(ctx context.Context, t terminal, c client.WithWatch, run *v1beta1.RecoveryRun, state string) error {
+func (o *runOptions) followOrPrint(ctx context.Context, env terminal, c client.WithWatch, run *v1beta1.RecoveryRun, state string) error {
 	if !o.detach {
-		return follow(ctx, t, c, client.ObjectKeyFromObject(run), o.followOptions)
+		return follow(ctx, env, c, client.ObjectKeyFromObject(run), o.followOptions)
 	}
 	if o.output.structured() {
 		run.SetGroupVersionKind(v1beta1.GroupVersion.WithKind("RecoveryRun"))
-		return o.output.write(t.Out, run)
+		return o.output.write(env.Out, run)
 	}
-	_, err := fmt.Fprintf(t.Out, "recoveryrun/%s %s\n", run.Name, state)
+	_, err := fmt.Fprintf(env.Out, "recoveryrun/%s %s\n", run.Name, state)
 	return err
 }
 
@@ -329,26 +329,26 @@ func findPlan(ctx context.Context, c client.Client, namespace, name string) (*v1
 }
 
 // confirm states the consequences of a command and asks for the name of the cluster, unless --confirm has given it.
-func confirm(t terminal, op operationCommand, namespace string, s consent.Statement, given string) error {
+func confirm(env terminal, op operationCommand, namespace string, s consent.Statement, given string) error {
 	if given == "" {
-		say(t.Err, "%s", strings.Join(s.Lines(), "\n"))
+		env.say("%s", strings.Join(s.Lines(), "\n"))
 	}
-	return confirmName(t, op.use+" "+cmp.Or(op.does, "deletes"), namespace, s.Cluster, given)
+	return confirmName(env, op.use+" "+cmp.Or(op.does, "deletes"), namespace, s.Cluster, given)
 }
 
 // confirmName asks for the name of a cluster, to prevent that the wrong one is deleted. does is for example "teardown deletes".
-func confirmName(t terminal, does, namespace, cluster, given string) error {
+func confirmName(env terminal, does, namespace, cluster, given string) error {
 	if given == cluster {
 		return nil
 	}
 	if given != "" {
 		return usageError("--confirm %s does not match cluster %q; nothing was changed", given, cluster)
 	}
-	if !t.interactive() {
+	if !env.interactive() {
 		return usageError("%s cluster %q. Confirm with --confirm %s", does, cluster, cluster)
 	}
-	fmt.Fprintf(t.Err, "Type %q to continue in namespace %s: ", cluster, namespace)
-	line, err := bufio.NewReader(t.In).ReadString('\n')
+	fmt.Fprintf(env.Err, "Type %q to continue in namespace %s: ", cluster, namespace)
+	line, err := bufio.NewReader(env.In).ReadString('\n')
 	if err != nil {
 		return usageError("cancelled; nothing was changed")
 	}

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"strings"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -13,7 +12,7 @@ import (
 
 // startFile starts the runs for the plans of a file. Only drills can have several, because they
 // delete no cluster of a plan.
-func startFile(ctx context.Context, t terminal, c client.WithWatch, namespace string, op operationCommand, o *runOptions) error {
+func startFile(ctx context.Context, env terminal, c client.WithWatch, namespace string, op operationCommand, o *runOptions) error {
 	plans, others, err := readPlans(o.file)
 	if err != nil {
 		return err
@@ -22,20 +21,20 @@ func startFile(ctx context.Context, t terminal, c client.WithWatch, namespace st
 		plan.Namespace = cmp.Or(plan.Namespace, namespace)
 	}
 	if len(others) > 0 {
-		say(t.Err, "warning: only plans are applied from %s, not its %s", o.file, strings.Join(others, ", "))
+		env.say("warning: only plans are applied from %s, not its %s", o.file, strings.Join(others, ", "))
 	}
 	switch {
 	case len(plans) == 1:
-		return startPlan(ctx, t, c, plans[0], op, o)
+		return startPlan(ctx, env, c, plans[0], op, o)
 	case op.operation != v1beta1.OperationDrill:
 		return onePlan(o.file, plans)
 	}
-	return drillAll(ctx, t, c, plans, o)
+	return drillAll(ctx, env, c, plans, o)
 }
 
 // drillAll drills plans one after the other, so that there is one temporary cluster at a time. It
 // continues after a failure and returns the most severe exit code.
-func drillAll(ctx context.Context, t terminal, c client.WithWatch, plans []*v1beta1.RecoveryPlan, o *runOptions) error {
+func drillAll(ctx context.Context, env terminal, c client.WithWatch, plans []*v1beta1.RecoveryPlan, o *runOptions) error {
 	worst := exitDone
 	var results []string
 	for _, plan := range plans {
@@ -44,11 +43,11 @@ func drillAll(ctx context.Context, t terminal, c client.WithWatch, plans []*v1be
 			continue
 		}
 		if o.output == "yaml" {
-			say(t.Out, "---")
+			env.print("---")
 		}
-		err := startPlan(ctx, t, c, plan, drillCommand, o)
-		if exit, ok := errors.AsType[*exitError](err); err != nil && (!ok || exit.err != nil) {
-			say(t.Err, "refloat: plan %s: %v", plan.Name, err)
+		err := startPlan(ctx, env, c, plan, drillCommand, o)
+		if hasMessage(err) {
+			env.say("refloat: plan %s: %v", plan.Name, err)
 		}
 		code := exitCode(err)
 		if worst == exitDone || code == exitStillRunning || worst == exitObjectiveMissed && code != exitDone {
@@ -56,7 +55,7 @@ func drillAll(ctx context.Context, t terminal, c client.WithWatch, plans []*v1be
 		}
 		results = append(results, plan.Name+" "+drillResult(code, o.detach))
 	}
-	say(t.Err, "%d drills: %s", len(plans), strings.Join(results, ", "))
+	env.say("%d drills: %s", len(plans), strings.Join(results, ", "))
 	if worst == exitDone {
 		return nil
 	}

@@ -27,10 +27,10 @@ import (
 	"github.com/refloat-dev/refloat/try/workdir"
 )
 
-func newSandboxCommand(t terminal) *cobra.Command {
+func newSandboxCommand(env terminal) *cobra.Command {
 	cmd := noun("sandbox", "Run a management cluster and real control planes on this machine",
-		newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxBreak(t),
-		newSandboxAssets(t), newSandboxRegistry(t), newSandboxSupervise(t), newSandboxCleanDrill())
+		newSandboxUp(env), newSandboxStatus(env), newSandboxDown(env), newSandboxBreak(env),
+		newSandboxAssets(env), newSandboxRegistry(env), newSandboxSupervise(env), newSandboxCleanDrill())
 	cmd.Long = `Run a management cluster on this machine: a Kubernetes control plane, Cluster API
 and Refloat, with a provider whose clusters are real control planes too. Nodes and
 pods are simulated, unless you set --nodes containers. The API servers listen on loopback only.`
@@ -86,14 +86,14 @@ type sandboxUpOptions struct {
 	audit   bool
 }
 
-func newSandboxUp(t terminal) *cobra.Command {
+func newSandboxUp(env terminal) *cobra.Command {
 	o := &sandboxUpOptions{}
 	cmd := &cobra.Command{
 		Use:   "up",
 		Short: "Start the sandbox",
 		Long: `Start the sandbox, also after a crash or a reboot. The first start downloads Kubernetes, Cluster API
 and kwok. If that fails, or with REFLOAT_OFFLINE=1, it builds them, which takes about ten minutes.`,
-		Args: noArgsOr("argument"),
+		Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			dir, err := o.dir.resolve()
 			if err != nil {
@@ -105,7 +105,7 @@ and kwok. If that fails, or with REFLOAT_OFFLINE=1, it builds them, which takes 
 			if kept := sandbox.Nodes(dir); kept != nil && !cmd.Flags().Changed("nodes") && !o.nodes.given() {
 				o.nodes = nodeFlags{containers: true, egress: kept.Egress, mirrors: kept.Mirrors, ports: kept.Ports}
 			}
-			return o.run(cmd.Context(), t, dir)
+			return o.run(cmd.Context(), env, dir)
 		},
 	}
 	o.dir.addFlag(cmd.Flags())
@@ -117,7 +117,7 @@ and kwok. If that fails, or with REFLOAT_OFFLINE=1, it builds them, which takes 
 }
 
 // sandboxOptions returns the options that all sandboxes have.
-func sandboxOptions(t terminal, dir, version string) (o sandbox.Options, err error) {
+func sandboxOptions(env terminal, dir, version string) (o sandbox.Options, err error) {
 	program, err := os.Executable()
 	if err != nil {
 		return o, fmt.Errorf("find the program to run as controller: %w", err)
@@ -126,7 +126,7 @@ func sandboxOptions(t terminal, dir, version string) (o sandbox.Options, err err
 		Controller: []string{program, "management", "controller", "--sandbox-dir", dir},
 		Supervisor: []string{program, "sandbox", "supervise", "--dir", dir},
 		Dir:        dir, Version: version, From: assets.Official(), ControllerUser: controllerUser(),
-		Line: func(line string) { say(t.Err, "  %s", line) },
+		Line: func(line string) { env.say("  %s", line) },
 	}
 	if o.Definitions, err = crds.All(); err != nil {
 		return o, err
@@ -139,8 +139,8 @@ func sandboxOptions(t terminal, dir, version string) (o sandbox.Options, err err
 	return o, err
 }
 
-func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) error {
-	options, err := sandboxOptions(t, dir, o.version)
+func (o *sandboxUpOptions) run(ctx context.Context, env terminal, dir string) error {
+	options, err := sandboxOptions(env, dir, o.version)
 	if err != nil {
 		return err
 	}
@@ -148,12 +148,12 @@ func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) erro
 		return err
 	}
 	options.Audit, options.Kubeadm = o.audit, bool(o.with)
-	options.Progress = func(step string) func(error) { return showStep(t.Err, step) }
+	options.Progress = func(step string) func(error) { return showStep(env.Err, step) }
 	began := time.Now()
 	err = sandbox.Up(ctx, options)
 	if errors.Is(err, context.Canceled) {
-		say(t.Err, "interrupted. To continue: refloat sandbox up. To remove everything: refloat sandbox down --purge")
-		return &exitError{code: exitFailed}
+		env.say("interrupted. To continue: refloat sandbox up. To remove everything: refloat sandbox down --purge")
+		return errFailed
 	}
 	if err != nil {
 		return fmt.Errorf("sandbox up: %w", err)
@@ -162,8 +162,8 @@ func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) erro
 	if err != nil {
 		return err
 	}
-	say(t.Err, "the sandbox is up after %s, for clusters with Kubernetes %s; to use it:", text.Seconds(time.Since(began)), binaries.Version)
-	_, err = fmt.Fprintf(t.Out, "export KUBECONFIG=%s\n", sandbox.Kubeconfig(dir))
+	env.say("the sandbox is up after %s, for clusters with Kubernetes %s; to use it:", text.Seconds(time.Since(began)), binaries.Version)
+	_, err = fmt.Fprintf(env.Out, "export KUBECONFIG=%s\n", sandbox.Kubeconfig(dir))
 	return err
 }
 
@@ -179,13 +179,13 @@ func showStep(w io.Writer, name string) func(error) {
 	}
 }
 
-func newSandboxStatus(t terminal) *cobra.Command {
+func newSandboxStatus(env terminal) *cobra.Command {
 	var dir sandboxDir
 	var output outputFormat
 	cmd := &cobra.Command{
 		Use:   "status",
 		Short: "Show every part of the sandbox, and the clusters in it",
-		Args:  noArgsOr("argument"),
+		Args:  noArgs,
 		RunE: func(*cobra.Command, []string) error {
 			path, err := dir.resolve()
 			if err != nil {
@@ -196,12 +196,12 @@ func newSandboxStatus(t terminal) *cobra.Command {
 				return err
 			}
 			if output.structured() {
-				err = output.write(t.Out, status)
+				err = output.write(env.Out, status)
 			} else {
-				err = printSandbox(t.Out, status)
+				err = printSandbox(env.Out, status)
 			}
 			if err == nil {
-				err = sandboxTrouble(t, status)
+				err = sandboxTrouble(env, status)
 			}
 			return err
 		},
@@ -212,17 +212,17 @@ func newSandboxStatus(t terminal) *cobra.Command {
 }
 
 // sandboxTrouble returns an error with the problem of a sandbox and the solution.
-func sandboxTrouble(t terminal, s sandbox.Status) error {
+func sandboxTrouble(env terminal, s sandbox.Status) error {
 	switch repair := "to fix it: refloat sandbox up"; {
 	case s.Disk != "" && s.Supervised():
-		say(t.Err, "%s; then the sandbox continues", s.Disk)
+		env.say("%s; then the sandbox continues", s.Disk)
 	case s.Disk != "":
-		say(t.Err, "%s; %s then", s.Disk, repair)
+		env.say("%s; %s then", s.Disk, repair)
 	case !s.Components.Running():
-		say(t.Err, "some parts are not running; %s", repair)
+		env.say("some parts are not running; %s", repair)
 	}
 	if !s.Components.Running() {
-		return &exitError{code: exitFailed}
+		return errFailed
 	}
 	return nil
 }
@@ -249,7 +249,7 @@ func printSandbox(out io.Writer, s sandbox.Status) error {
 	return w.Flush()
 }
 
-func newSandboxDown(t terminal) *cobra.Command {
+func newSandboxDown(env terminal) *cobra.Command {
 	var dir sandboxDir
 	var purge bool
 	cmd := &cobra.Command{
@@ -257,7 +257,7 @@ func newSandboxDown(t terminal) *cobra.Command {
 		Short: "Stop every process of the sandbox",
 		Long: `Stop every process of the sandbox. 'refloat sandbox up' starts it again with its data; --purge
 removes all files.`,
-		Args: noArgsOr("argument"),
+		Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			path, err := dir.resolve()
 			if err != nil {
@@ -271,9 +271,9 @@ removes all files.`,
 				return &exitError{code: exitFailed, err: fmt.Errorf("%w in %s", sandbox.ErrNone, path)}
 			}
 			if purge {
-				say(t.Err, "the sandbox in %s is removed", path)
+				env.say("the sandbox in %s is removed", path)
 			} else {
-				say(t.Err, "the sandbox in %s is stopped. To start it again: refloat sandbox up", path)
+				env.say("the sandbox in %s is stopped. To start it again: refloat sandbox up", path)
 			}
 			return nil
 		},
@@ -283,25 +283,25 @@ removes all files.`,
 	return cmd
 }
 
-func newSandboxAssets(t terminal) *cobra.Command {
+func newSandboxAssets(env terminal) *cobra.Command {
 	var with withKubeadm
 	var nodes nodeFlags
 	var version string
 	cmd := &cobra.Command{
 		Use:   "assets",
 		Short: "Download or build the binaries that the sandbox runs",
-		Args:  noArgsOr("argument"),
+		Args:  noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			b, err := assets.Get(cmd.Context(), assets.Options{
 				Version: version, From: assets.Official(), Kubeadm: bool(with), Containers: nodes.containers,
-				Progress: func(line string) { say(t.Err, "%s", line) },
+				Progress: func(line string) { env.say("%s", line) },
 			})
 			if err != nil {
 				return err
 			}
 			paths := slices.Concat([]string{b.Kubernetes, b.ClusterAPICore, b.Kwok},
 				slices.Sorted(maps.Values(b.Components)), slices.Sorted(maps.Values(b.Providers)), slices.Compact(slices.Sorted(maps.Values(b.Node))))
-			_, err = fmt.Fprintln(t.Out, strings.TrimSpace(strings.Join(paths, "\n")))
+			_, err = fmt.Fprintln(env.Out, strings.TrimSpace(strings.Join(paths, "\n")))
 			return err
 		},
 	}
@@ -311,14 +311,14 @@ func newSandboxAssets(t terminal) *cobra.Command {
 	return cmd
 }
 
-func newSandboxSupervise(t terminal) *cobra.Command {
+func newSandboxSupervise(env terminal) *cobra.Command {
 	var dir sandboxDir
 	var temporary bool
 	cmd := &cobra.Command{
 		Use:    "supervise",
 		Short:  "Keep the parts of the sandbox running; started by 'sandbox up'",
 		Hidden: true,
-		Args:   noArgsOr("argument"),
+		Args:   noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			path, err := dir.resolve()
 			if err != nil {
@@ -330,7 +330,7 @@ func newSandboxSupervise(t terminal) *cobra.Command {
 			}
 			supervise := func(ctx context.Context) error { return sandbox.Supervise(ctx, path, log) }
 			if temporary {
-				return workdir.WhileClaimed(cmd.Context(), t.say, filepath.Dir(path), supervise)
+				return workdir.WhileClaimed(cmd.Context(), env.say, filepath.Dir(path), supervise)
 			}
 			return supervise(cmd.Context())
 		},

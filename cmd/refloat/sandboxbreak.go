@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 )
 
-func newSandboxBreak(t terminal) *cobra.Command {
+func newSandboxBreak(env terminal) *cobra.Command {
 	var dir sandboxDir
 	var fault sandbox.Fault
 	var undo, management bool
@@ -45,7 +45,7 @@ clusters keep running. Use it to try 'refloat management restore'.`,
 				return err
 			}
 			if management {
-				return loseManagement(cmd.Context(), t, path)
+				return loseManagement(cmd.Context(), env, path)
 			}
 			effect := "all faults have ended"
 			if undo {
@@ -57,7 +57,7 @@ clusters keep running. Use it to try 'refloat management restore'.`,
 			if err != nil {
 				return fmt.Errorf("cluster %s: %w", args[0], err)
 			}
-			say(t.Err, "cluster %s: %s", args[0], effect)
+			env.say("cluster %s: %s", args[0], effect)
 			return nil
 		},
 	}
@@ -68,10 +68,10 @@ clusters keep running. Use it to try 'refloat management restore'.`,
 	return cmd
 }
 
-func loseManagement(ctx context.Context, t terminal, dir string) error {
+func loseManagement(ctx context.Context, env terminal, dir string) error {
 	if err := sandbox.LoseManagement(ctx, dir); err != nil {
 		return fmt.Errorf("delete the management cluster: %w", err)
 	}
-	say(t.Err, "the management cluster in %s is deleted; its clusters keep running. To start an empty one: refloat sandbox up", dir)
+	env.say("the management cluster in %s is deleted; its clusters keep running. To start an empty one: refloat sandbox up", dir)
 	return nil
 }

@@ -72,7 +72,7 @@ func (f *nodeFlags) settings(offline bool) (*nodes.Settings, error) {
 	return nil, nil
 }
 
-func newSandboxRegistry(t terminal) *cobra.Command {
+func newSandboxRegistry(env terminal) *cobra.Command {
 	var address string
 	cmd := &cobra.Command{
 		Use:   "registry [IMAGE=FILE...]",
@@ -99,7 +99,7 @@ removes all images at the end.`,
 				}
 			}
 			close(loaded)
-			say(t.Err, "the registry listens on %s; to use it: --image-mirror REGISTRY=%[1]s", r.Address)
+			env.say("the registry listens on %s; to use it: --image-mirror REGISTRY=%[1]s", r.Address)
 			<-cmd.Context().Done()
 			return nil
 		},

@@ -87,7 +87,7 @@ func (o *runOptions) requestFor(
 }
 
 // startSeveral starts a run for each selected plan, and follows them. It starts none unless all can be prepared.
-func startSeveral(ctx context.Context, t terminal, c client.WithWatch, namespace string, op operationCommand, o *runOptions,
+func startSeveral(ctx context.Context, env terminal, c client.WithWatch, namespace string, op operationCommand, o *runOptions,
 	prepare func(*v1beta1.RecoveryPlan) (planRequest, error),
 ) error {
 	plans, err := plansInOrder(ctx, c, namespace, o.selector)
@@ -107,7 +107,7 @@ func startSeveral(ctx context.Context, t terminal, c client.WithWatch, namespace
 			statements = append(statements, *requests[i].statement)
 		}
 	}
-	if err := confirmAll(t, op, statements, o.confirmed); err != nil {
+	if err := confirmAll(env, op, statements, o.confirmed); err != nil {
 		return err
 	}
 	var runs []*v1beta1.RecoveryRun
@@ -116,13 +116,13 @@ func startSeveral(ctx context.Context, t terminal, c client.WithWatch, namespace
 		case err != nil:
 			return fmt.Errorf("plan %s: %w; the runs above continue, and no further one was started", plans[i].Name, notCreated(err))
 		case run == nil:
-			say(t.Err, "%s of plan %s/%s: nothing to do", op.use, namespace, plans[i].Name)
+			env.say("%s of plan %s/%s: nothing to do", op.use, namespace, plans[i].Name)
 		default:
-			say(t.Err, "%s of plan %s/%s: run %s", op.use, namespace, plans[i].Name, run.Name)
+			env.say("%s of plan %s/%s: run %s", op.use, namespace, plans[i].Name, run.Name)
 			runs = append(runs, run)
 		}
 	}
-	return followSeveral(ctx, t, c, runs, o)
+	return followSeveral(ctx, env, c, runs, o)
 }
 
 // plansInOrder returns the plans with some labels, each after those that it waits for.
@@ -154,12 +154,12 @@ func plansInOrder(ctx context.Context, c client.Reader, namespace, selector stri
 
 // confirmAll states the consequences and asks before several clusters are deleted or fenced. A script has to name each,
 // because the selector may match more plans than it did when the script was written.
-func confirmAll(t terminal, op operationCommand, statements []consent.Statement, given string) error {
+func confirmAll(env terminal, op operationCommand, statements []consent.Statement, given string) error {
 	var clusters []string
 	for _, statement := range statements {
 		clusters = append(clusters, statement.Cluster)
 		if given == "" {
-			say(t.Err, "%s\n", strings.Join(statement.Lines(), "\n"))
+			env.say("%s\n", strings.Join(statement.Lines(), "\n"))
 		}
 	}
 	slices.Sort(clusters)
@@ -174,11 +174,11 @@ func confirmAll(t terminal, op operationCommand, statements []consent.Statement,
 		return nil
 	case given != "":
 		return usageError("--confirm does not name %s; nothing was changed", strings.Join(unconfirmed, ", "))
-	case !t.interactive():
+	case !env.interactive():
 		return usageError("%s %s. Confirm with --confirm %s", op.use, does, strings.Join(clusters, ","))
 	}
-	fmt.Fprintf(t.Err, "This %s: %s. Type their number to continue: ", does, strings.Join(clusters, ", "))
-	if line, _ := bufio.NewReader(t.In).ReadString('\n'); strings.TrimSpace(line) != strconv.Itoa(len(clusters)) {
+	fmt.Fprintf(env.Err, "This %s: %s. Type their number to continue: ", does, strings.Join(clusters, ", "))
+	if line, _ := bufio.NewReader(env.In).ReadString('\n'); strings.TrimSpace(line) != strconv.Itoa(len(clusters)) {
 		return usageError("cancelled; nothing was changed")
 	}
 	return nil

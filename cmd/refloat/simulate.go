@@ -31,7 +31,7 @@ type simulateOptions struct {
 // maxDays limits a simulation to ten years.
 const maxDays = 3660
 
-func newSimulateCommand(t terminal, a *access) *cobra.Command {
+func newSimulateCommand(env terminal) *cobra.Command {
 	o := &simulateOptions{}
 	cmd := &cobra.Command{
 		Use:   "simulate SCHEDULE | -f FILE",
@@ -51,15 +51,15 @@ run, and about rate limits that run out.`,
 			return notFile(args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			in, err := o.read(cmd.Context(), t, a, args)
+			in, err := o.read(cmd.Context(), env, args)
 			if err != nil {
 				return err
 			}
-			if err := o.simulate(t, in, time.Now()); err != nil {
+			if err := o.simulate(env, in, time.Now()); err != nil {
 				return err
 			}
 			for _, plan := range o.plans {
-				if err := o.readManifests(cmd.Context(), t, in, plan); err != nil {
+				if err := o.readManifests(cmd.Context(), env, in, plan); err != nil {
 					return err
 				}
 			}
@@ -79,27 +79,27 @@ run, and about rate limits that run out.`,
 
 // readManifests warns about what the schedules use up or never reach in the repository of a plan. For a stored
 // plan, the simulation has repeated that from the last check.
-func (o *simulateOptions) readManifests(ctx context.Context, t terminal, in []simulation.Schedule, file string) error {
-	_, checked, err := (&lintOptions{file: file}).check(ctx, t)
+func (o *simulateOptions) readManifests(ctx context.Context, env terminal, in []simulation.Schedule, file string) error {
+	_, checked, err := (&lintOptions{file: file}).check(ctx, env)
 	if err != nil {
 		return err
 	}
 	if checked.Expanded == nil || checked.Report.Unchecked() != "" {
-		say(t.Err, "warning: not all manifests were read. To see why: refloat lint -f %s", file)
+		env.say("warning: not all manifests were read. To see why: refloat lint -f %s", file)
 	}
 	for _, s := range in {
 		from, _ := instant(o.from, s.Timetable.Zone(), time.Now()) // the simulation has accepted it
 		for _, finding := range check.UnderSchedule(s.Name, s.Timetable, checked.Objects, checked.Report.Findings, from) {
-			say(t.Err, "warning: %s", finding)
+			env.say("warning: %s", finding)
 		}
 	}
 	return nil
 }
 
 // read returns the schedules of the file, or the one that args name.
-func (o *simulateOptions) read(ctx context.Context, t terminal, a *access, args []string) ([]simulation.Schedule, error) {
+func (o *simulateOptions) read(ctx context.Context, env terminal, args []string) ([]simulation.Schedule, error) {
 	if o.file == "" {
-		c, namespace, err := a.connect()
+		c, namespace, err := env.connect()
 		if err != nil {
 			return nil, err
 		}
@@ -110,10 +110,10 @@ func (o *simulateOptions) read(ctx context.Context, t terminal, a *access, args 
 		if err != nil {
 			return nil, explain(err, "simulate "+args[0])
 		}
-		all, err := o.compile(t, in)
+		all, err := o.compile(env, in)
 		return all, badInput(err)
 	}
-	content, err := readAll(t, o.file)
+	content, err := readAll(env, o.file)
 	if err != nil {
 		return nil, badInput(err)
 	}
@@ -121,12 +121,12 @@ func (o *simulateOptions) read(ctx context.Context, t terminal, a *access, args 
 	if err != nil {
 		return nil, badInput(err)
 	}
-	all, err := o.compile(t, in)
+	all, err := o.compile(env, in)
 	if err != nil {
 		return nil, usageError("%s: %w", o.file, err)
 	}
 	if !helper.Built(ctx, helper.SpecFunction) { // a simulation is not worth a build
-		t.say("Not checked whether an API server accepts %s, because %s is not built. To build it: make build", o.file, helper.Name)
+		env.say("Not checked whether an API server accepts %s, because %s is not built. To build it: make build", o.file, helper.Name)
 		return all, nil
 	}
 	if err := in.Validate(ctx); err != nil {
@@ -136,7 +136,7 @@ func (o *simulateOptions) read(ctx context.Context, t terminal, a *access, args 
 }
 
 // compile adds the files of --plan and --calendar to the input, and returns its schedules.
-func (o *simulateOptions) compile(t terminal, in *simulation.Input) ([]simulation.Schedule, error) {
+func (o *simulateOptions) compile(env terminal, in *simulation.Input) ([]simulation.Schedule, error) {
 	for _, file := range o.plans {
 		plan, err := readPlanFile(file)
 		if err != nil {
@@ -156,17 +156,17 @@ func (o *simulateOptions) compile(t terminal, in *simulation.Input) ([]simulatio
 			return nil, fmt.Errorf("--calendar %s: %w", o.calendar, err)
 		}
 	}
-	return in.Compile(t.say)
+	return in.Compile(env.say)
 }
 
 // maxScheduleFile limits the size of standard input with schedules, plans and calendars.
 const maxScheduleFile = 16 << 20
 
-func readAll(t terminal, name string) ([]byte, error) {
+func readAll(env terminal, name string) ([]byte, error) {
 	if name != "-" {
 		return readSmall(name)
 	}
-	data, err := io.ReadAll(io.LimitReader(t.In, maxScheduleFile+1))
+	data, err := io.ReadAll(io.LimitReader(env.In, maxScheduleFile+1))
 	if err == nil && len(data) > maxScheduleFile {
 		err = fmt.Errorf("standard input has more than %d bytes", maxScheduleFile)
 	}
@@ -174,7 +174,7 @@ func readAll(t terminal, name string) ([]byte, error) {
 }
 
 // simulate runs and prints a simulation. Dates in flags are in the time zone of the first schedule.
-func (o *simulateOptions) simulate(t terminal, in []simulation.Schedule, now time.Time) error {
+func (o *simulateOptions) simulate(env terminal, in []simulation.Schedule, now time.Time) error {
 	if o.days < 1 || o.days > maxDays {
 		return usageError("--days must be between 1 and %d, not %d", maxDays, o.days)
 	}
@@ -187,10 +187,10 @@ func (o *simulateOptions) simulate(t terminal, in []simulation.Schedule, now tim
 		return badInput(err)
 	}
 	if !o.output.structured() {
-		return result.WriteTable(t.Out, o.skipped)
+		return result.WriteTable(env.Out, o.skipped)
 	}
-	warn(t, result.Warnings, nil) // the table includes them
-	return o.output.write(t.Out, result.Listed(o.skipped))
+	warn(env, result.Warnings, nil) // the table includes them
+	return o.output.write(env.Out, result.Listed(o.skipped))
 }
 
 // instant parses a date, a local time or a time with an offset.

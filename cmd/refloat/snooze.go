@@ -20,7 +20,7 @@ type snoozeOptions struct {
 	length        time.Duration
 }
 
-func newSnoozeCommand(t terminal, a *access) *cobra.Command {
+func newSnoozeCommand(env terminal) *cobra.Command {
 	o := &snoozeOptions{}
 	cmd := &cobra.Command{
 		Use:   "snooze PLAN --until 23:00 --reason WHY",
@@ -38,14 +38,14 @@ refloat schedule unsnooze PLAN`,
 			if err != nil {
 				return err
 			}
-			c, plans, err := o.plans.find(cmd.Context(), a, args)
+			c, plans, err := o.plans.find(cmd.Context(), env, args)
 			if err != nil {
 				return err
 			}
 			done, err := request.Snooze(cmd.Context(), c, now, until, strings.TrimSpace(o.reason), plans...)
 			for _, one := range done {
-				say(t.Err, "%s", one.Message)
-				say(t.Out, "hold/%s created", one.Hold.Name)
+				env.say("%s", one.Message)
+				env.print("hold/%s created", one.Hold.Name)
 			}
 			if refused, ok := errors.AsType[request.RefusedError](err); ok {
 				return usageError("%w", refused)
@@ -75,7 +75,7 @@ func (o *snoozeOptions) end(now time.Time) (time.Time, error) {
 	return until, nil
 }
 
-func newUnsnoozeCommand(t terminal, a *access) *cobra.Command {
+func newUnsnoozeCommand(env terminal) *cobra.Command {
 	choice := &planChoice{}
 	cmd := &cobra.Command{
 		Use:   "unsnooze PLAN",
@@ -84,15 +84,15 @@ func newUnsnoozeCommand(t terminal, a *access) *cobra.Command {
 
 If the time of the teardown has passed, the schedule deletes the cluster right away.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, plans, err := choice.find(cmd.Context(), a, args)
+			c, plans, err := choice.find(cmd.Context(), env, args)
 			if err != nil {
 				return err
 			}
 			done, err := request.Unsnooze(cmd.Context(), c, time.Now(), plans...)
 			for _, one := range done {
-				say(t.Err, "%s", one.Message)
+				env.say("%s", one.Message)
 				for _, name := range one.Deleted {
-					say(t.Out, "hold/%s deleted", name)
+					env.print("hold/%s deleted", name)
 				}
 			}
 			return explain(err, "unsnooze")
@@ -117,12 +117,12 @@ func (p *planChoice) addTo(cmd *cobra.Command) {
 }
 
 // find connects to the management cluster and returns the chosen plans, at least one.
-func (p *planChoice) find(ctx context.Context, a *access, args []string) (client.Client, []*v1beta1.RecoveryPlan, error) {
+func (p *planChoice) find(ctx context.Context, env terminal, args []string) (client.Client, []*v1beta1.RecoveryPlan, error) {
 	selector, err := labels.Parse(p.selector)
 	if err != nil {
 		return nil, nil, usageError("--selector: %w", err)
 	}
-	c, namespace, err := a.connect()
+	c, namespace, err := env.connect()
 	if err != nil {
 		return nil, nil, err
 	}

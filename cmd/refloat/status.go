@@ -29,7 +29,7 @@ type statusOptions struct {
 	output    outputFormat
 }
 
-func newStatusCommand(t terminal, a *access) *cobra.Command {
+func newStatusCommand(env terminal) *cobra.Command {
 	var o statusOptions
 	var all, web bool
 	cmd := &cobra.Command{
@@ -51,16 +51,16 @@ refloat management controller --ui-addr`,
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if web {
-				return serveUI(cmd.Context(), t, a, all)
+				return serveUI(cmd.Context(), env, all)
 			}
-			c, namespace, err := a.connect()
+			c, namespace, err := env.connect()
 			if err != nil {
 				return err
 			}
 			if o.plans = args; !all {
 				o.namespace = namespace
 			}
-			return showStatus(cmd.Context(), t, c, o, time.Now())
+			return showStatus(cmd.Context(), env, c, o, time.Now())
 		},
 	}
 	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "show all namespaces")
@@ -69,7 +69,7 @@ refloat management controller --ui-addr`,
 	return cmd
 }
 
-func showStatus(ctx context.Context, t terminal, c client.Reader, o statusOptions, now time.Time) error {
+func showStatus(ctx context.Context, env terminal, c client.Reader, o statusOptions, now time.Time) error {
 	objects, err := status.Read(ctx, c, o.namespace)
 	if err != nil {
 		return explain(err, "read the state of the clusters")
@@ -85,14 +85,14 @@ func showStatus(ctx context.Context, t terminal, c client.Reader, o statusOption
 		return len(o.plans) > 0 && !slices.Contains(o.plans, c.Plan)
 	})
 	if o.output.structured() {
-		return o.output.write(t.Out, all)
+		return o.output.write(env.Out, all)
 	}
-	warn(t, all.Warnings, nil)
+	warn(env, all.Warnings, nil)
 	if len(all.Clusters) == 0 {
-		say(t.Err, "no plans found in %s", where)
+		env.say("no plans found in %s", where)
 		return nil
 	}
-	return writeStatus(t.Out, all.Clusters, o.namespace == "", now)
+	return writeStatus(env.Out, all.Clusters, o.namespace == "", now)
 }
 
 func writeStatus(w io.Writer, clusters []status.Cluster, namespaces bool, now time.Time) error {

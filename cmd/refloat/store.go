@@ -37,8 +37,8 @@ func (f *storeFlags) given() storeFlags {
 }
 
 // open returns the store for a command that needs one. It creates nothing.
-func (f *storeFlags) open(a *access) (*point.Library, error) {
-	points, err := f.of(a)
+func (f *storeFlags) open(env terminal) (*point.Library, error) {
+	points, err := f.of(env)
 	if points == nil && err == nil {
 		return nil, usageError("--store and --store-key are required: the store of the controller, and its key")
 	}
@@ -47,12 +47,12 @@ func (f *storeFlags) open(a *access) (*point.Library, error) {
 
 // of returns the store of the management cluster that a command uses; nil if it is unknown. Without flags, only
 // that of a sandbox is known, because it is beside the kubeconfig.
-func (f *storeFlags) of(a *access) (*point.Library, error) {
+func (f *storeFlags) of(env terminal) (*point.Library, error) {
 	given := f.given()
 	if given != (storeFlags{}) {
 		return given.library()
 	}
-	kubeconfig := a.loader().ConfigAccess().GetDefaultFilename()
+	kubeconfig := env.loader().ConfigAccess().GetDefaultFilename()
 	dir := filepath.Dir(kubeconfig)
 	given.address, given.keyFile = sandbox.ControllerStore(dir)
 	if _, err := os.Stat(given.keyFile); err != nil || sandbox.Kubeconfig(dir) != kubeconfig {
@@ -174,20 +174,20 @@ func writeOnce(file string, content []byte) error {
 const storeKeyCommand = "kubectl exec -n " + deploy.Namespace + " deployment/" + deploy.Controller +
 	" -- refloat management store-key >store.key"
 
-func newStoreKeyCommand(t terminal) *cobra.Command {
+func newStoreKeyCommand(env terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "store-key", Short: "Print the key of the store, in the pod of the controller",
 		Long: "Print the private key in the file $REFLOAT_STORE_KEY. Recovery points cannot be read without it,\n" +
 			"so keep a copy outside of the management cluster.",
 		Example: "  " + storeKeyCommand,
-		Args:    noArgsOr("argument"),
+		Args:    noArgs,
 		RunE: func(*cobra.Command, []string) error {
 			content, err := os.ReadFile(os.Getenv("REFLOAT_STORE_KEY"))
 			if err != nil {
 				return usageError("$REFLOAT_STORE_KEY does not name a file that can be read. Run this in the pod of the controller: %s",
 					storeKeyCommand)
 			}
-			_, err = t.Out.Write(content)
+			_, err = env.Out.Write(content)
 			return err
 		},
 	}

@@ -8,8 +8,10 @@ import (
 	"golang.org/x/term"
 )
 
-// terminal has the streams of a command: data goes to Out, messages go to Err.
+// terminal is what every command gets from its caller: the streams, the variables and the global flags.
+// Data goes to Out, and messages go to Err.
 type terminal struct {
+	*access
 	In     io.Reader
 	Out    io.Writer
 	Err    io.Writer
@@ -17,19 +19,22 @@ type terminal struct {
 }
 
 // say writes a message for the user. Packages below cmd take it as their way to report progress.
-func (t terminal) say(format string, args ...any) { say(t.Err, format, args...) }
+func (env terminal) say(format string, args ...any) { say(env.Err, format, args...) }
+
+// print writes a line of data.
+func (env terminal) print(format string, args ...any) { say(env.Out, format, args...) }
 
 // interactive reports whether the user can answer a question.
-func (t terminal) interactive() bool {
-	in, ok := t.In.(*os.File)
-	return ok && term.IsTerminal(int(in.Fd())) && smart(t.Err, t.Getenv)
+func (env terminal) interactive() bool {
+	in, ok := env.In.(*os.File)
+	return ok && term.IsTerminal(int(in.Fd())) && env.smart()
 }
 
-// smart reports whether w can update a line in place: a terminal that is not dumb and not in CI.
-func smart(w io.Writer, getenv func(string) string) bool {
-	f, ok := w.(*os.File)
+// smart reports whether Err can update a line in place: a terminal that is not dumb and not in CI.
+func (env terminal) smart() bool {
+	f, ok := env.Err.(*os.File)
 	return ok && term.IsTerminal(int(f.Fd())) &&
-		getenv("TERM") != "dumb" && getenv("NO_COLOR") == "" && getenv("CI") == ""
+		env.Getenv("TERM") != "dumb" && env.Getenv("NO_COLOR") == "" && env.Getenv("CI") == ""
 }
 
 // paint replaces the current line of a terminal.
@@ -48,3 +53,7 @@ func fit(line string, columns int) string {
 	}
 	return line
 }
+
+// say writes a line for the user. Errors are ignored, because a run does not depend on the
+// terminal.
+func say(w io.Writer, format string, args ...any) { fmt.Fprintf(w, format+"\n", args...) }

@@ -46,7 +46,7 @@ type tryOptions struct {
 
 var tryOutputs = map[string]func(io.Writer, []*try.Cluster) error{"text": ci.Text, "json": ci.JSON, "github": ci.GitHub}
 
-func newTryCommand(t terminal) *cobra.Command {
+func newTryCommand(env terminal) *cobra.Command {
 	o := &tryOptions{version: assets.AnyVersion}
 	cmd := &cobra.Command{
 		Use:   "try [DIR | -]",
@@ -65,7 +65,7 @@ not everything could be checked.`,
   helmfile template --include-crds | refloat try -`,
 		Args: func(_ *cobra.Command, args []string) error { return o.checkArgs(args) },
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.inWorkDir(cmd.Context(), t, func(ctx context.Context, r *tryCall) error { return r.try(ctx, args) })
+			return o.inWorkDir(cmd.Context(), env, func(ctx context.Context, r *tryCall) error { return r.try(ctx, args) })
 		},
 	}
 	o.addFlags(cmd)
@@ -118,7 +118,7 @@ func (o *tryOptions) addRepositoryFlags(flags *pflag.FlagSet) {
 // tryCall connects one call of refloat try or refloat demo with its trial and its sandbox.
 type tryCall struct {
 	*tryOptions
-	t     terminal
+	env   terminal
 	trial try.Trial
 	// example is true if the tree is the built-in example, which needs nothing that the sandbox lacks.
 	example bool
@@ -132,16 +132,16 @@ type tryCall struct {
 
 // inWorkDir calls do with a temporary directory. It removes the directory and its sandbox afterwards,
 // also after an interrupt.
-func (o *tryOptions) inWorkDir(ctx context.Context, t terminal, do func(context.Context, *tryCall) error) (err error) {
+func (o *tryOptions) inWorkDir(ctx context.Context, env terminal, do func(context.Context, *tryCall) error) (err error) {
 	// A closed terminal or pipe must not end the process while its sandbox runs.
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
 	defer stop()
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-	work, remove, err := workdir.Create(ctx, t.say)
+	work, remove, err := workdir.Create(ctx, env.say)
 	if err != nil {
 		return badInput(err)
 	}
-	r := &tryCall{tryOptions: o, t: t, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: t.say}}
+	r := &tryCall{tryOptions: o, env: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: env.say}}
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = &exitError{code: exitUnknown, err: errors.New("interrupted")} // 1 would mean "no"
 	}
@@ -181,7 +181,7 @@ const maxInput = 10 << 20
 func (r *tryCall) open(args []string) (*worktree.Tree, error) {
 	if slices.Equal(args, []string{"-"}) {
 		r.rendered = filepath.Join(r.trial.Work, "stdin")
-		text, err := io.ReadAll(io.LimitReader(r.t.In, maxInput+1))
+		text, err := io.ReadAll(io.LimitReader(r.env.In, maxInput+1))
 		switch {
 		case err != nil:
 			return nil, fmt.Errorf("read standard input: %w", err)
@@ -216,7 +216,7 @@ func (r *tryCall) writeConfig() error {
 	if err := os.WriteFile(name, text, 0o644); err != nil {
 		return fmt.Errorf("write the configuration: %w", err)
 	}
-	say(r.t.Out, "Wrote %s with %s. Review it, and run refloat try to see the findings.", name, words.Count(len(config.Clusters), "cluster"))
+	r.env.print("Wrote %s with %s. Review it, and run refloat try to see the findings.", name, words.Count(len(config.Clusters), "cluster"))
 	return nil
 }
 
@@ -267,10 +267,10 @@ func makeWritable(dir string) error {
 // finish writes the reports, prints the verdicts and returns the exit code.
 func (r *tryCall) finish() error {
 	if err := r.writeReports(); err != nil {
-		say(r.t.Err, "the reports could not be written: %v", err)
+		r.env.say("the reports could not be written: %v", err)
 	}
-	say(r.t.Err, "")
-	out := r.t.Out
+	r.env.say("")
+	out := r.env.Out
 	if r.output != "github" { // that format has commands of its own, and escapes their text
 		out = inert{out}
 	}
@@ -279,9 +279,9 @@ func (r *tryCall) finish() error {
 	}
 	switch {
 	case slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Failed):
-		return &exitError{code: exitFailed}
+		return errFailed
 	case slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Incomplete):
-		return &exitError{code: exitUnknown}
+		return errUnknown
 	}
 	return nil
 }
@@ -308,7 +308,7 @@ func (r *tryCall) writeReports() error {
 		err = cmp.Or(err, writeWhole(filepath.Join(r.reportDir, name), content))
 	}
 	if err == nil {
-		say(r.t.Err, "reports: %s", r.reportDir)
+		r.env.say("reports: %s", r.reportDir)
 	}
 	return err
 }

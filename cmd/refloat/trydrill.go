@@ -33,7 +33,7 @@ func (r *tryCall) startEarly(ctx context.Context) (stop func()) {
 }
 
 func (r *tryCall) startSandbox(ctx context.Context) error {
-	o, err := sandboxOptions(r.t, workdir.Sandbox(r.trial.Work), r.version)
+	o, err := sandboxOptions(r.env, workdir.Sandbox(r.trial.Work), r.version)
 	if err != nil {
 		return err
 	}
@@ -75,7 +75,8 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if r.client, _, err = (&access{kubeconfig: sandbox.Kubeconfig(dir)}).connect(); err != nil {
+	r.env.access = &access{kubeconfig: sandbox.Kubeconfig(dir)}
+	if r.client, _, err = r.env.connect(); err != nil {
 		return "", err
 	}
 	for _, s := range secrets {
@@ -83,13 +84,13 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 			return "", explain(err, "write bootstrap Secret "+s.Name)
 		}
 	}
-	say(r.t.Err, "✔ %-10s %7s  Cluster API and Kubernetes %s", "Sandbox", text.Seconds(time.Since(began)), binaries.Version)
+	r.env.say("✔ %-10s %7s  Cluster API and Kubernetes %s", "Sandbox", text.Seconds(time.Since(began)), binaries.Version)
 	return binaries.Version, nil
 }
 
 // watchInSandbox shows the phases of a run, and returns the run when it has finished.
-func watchInSandbox(ctx context.Context, t terminal, c client.WithWatch, run client.ObjectKey) (*v1beta1.RecoveryRun, error) {
-	view := newRunView(t.Err, smart(t.Err, t.Getenv))
+func watchInSandbox(ctx context.Context, env terminal, c client.WithWatch, run client.ObjectKey) (*v1beta1.RecoveryRun, error) {
+	view := newRunView(env.Err, env.smart())
 	defer view.erase()
 	view.phasesOnly, view.omitted = true, teardown.Undrained // a sandbox has no external resources
 	return watchRun(ctx, c, run, view)
@@ -110,7 +111,7 @@ func (r *tryCall) Drill(ctx context.Context, plan *v1beta1.RecoveryPlan) (*repor
 	if err := r.client.Create(ctx, run); err != nil {
 		return nil, explain(err, "create the drill")
 	}
-	run, err := watchInSandbox(ctx, r.t, r.client, client.ObjectKeyFromObject(run))
+	run, err := watchInSandbox(ctx, r.env, r.client, client.ObjectKeyFromObject(run))
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +121,7 @@ func (r *tryCall) Drill(ctx context.Context, plan *v1beta1.RecoveryPlan) (*repor
 	}
 	if r.reportDir != "" {
 		if _, err := writeForms(l, r.reportDir); err != nil {
-			say(r.t.Err, "the report of the drill could not be written: %v", err)
+			r.env.say("the report of the drill could not be written: %v", err)
 		}
 	}
 	return l, nil

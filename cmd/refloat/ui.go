@@ -19,14 +19,14 @@ import (
 )
 
 // serveUI listens only on loopback, because the page has the rights of the user.
-func serveUI(ctx context.Context, t terminal, a *access, all bool) error {
-	config, err := a.config()
+func serveUI(ctx context.Context, env terminal, all bool) error {
+	config, err := env.config()
 	if err != nil {
 		return err
 	}
 	o := ui.Options{Config: config, Connect: clientFor, Clock: clock.RealClock{}, Preload: true}
 	if !all {
-		if o.Namespace, _, err = a.loader().Namespace(); err != nil {
+		if o.Namespace, _, err = env.loader().Namespace(); err != nil {
 			return usageError("read kubeconfig: %w", err)
 		}
 	}
@@ -36,8 +36,8 @@ func serveUI(ctx context.Context, t terminal, a *access, all bool) error {
 	}
 	key := rand.Text()
 	page := ui.Local(ctx, o, key)
-	say(t.Err, "Open this address, and do not share it. Press Ctrl-C to stop.")
-	say(t.Out, "%s", ui.LocalURL(listener.Addr(), key))
+	env.say("Open this address, and do not share it. Press Ctrl-C to stop.")
+	env.print("%s", ui.LocalURL(listener.Addr(), key))
 	return ui.Serve(ctx, listener, page)
 }
 

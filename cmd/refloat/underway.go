@@ -27,16 +27,16 @@ func (o *runOptions) sameFlags(run *v1beta1.RecoveryRun) error {
 }
 
 // attach watches a run that already does what the user requested.
-func attach(ctx context.Context, t terminal, c client.WithWatch, run *v1beta1.RecoveryRun, op operationCommand, o *runOptions) error {
+func attach(ctx context.Context, env terminal, c client.WithWatch, run *v1beta1.RecoveryRun, op operationCommand, o *runOptions) error {
 	if err := o.sameFlags(run); err != nil {
 		return err
 	}
-	say(t.Err, "run %s is already doing this; following it", run.Name)
+	env.say("run %s is already doing this; following it", run.Name)
 	if op.operation == v1beta1.OperationRebuild && !op.keep {
-		say(t.Err, "to rebuild the cluster again, wait for that run and use --again")
+		env.say("to rebuild the cluster again, wait for that run and use --again")
 	}
 	if o.file != "" {
-		say(t.Err, "%s was not applied", o.file)
+		env.say("%s was not applied", o.file)
 	}
-	return o.followOrPrint(ctx, t, c, run, "is running")
+	return o.followOrPrint(ctx, env, c, run, "is running")
 }

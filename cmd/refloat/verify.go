@@ -40,7 +40,7 @@ type comparison struct {
 	minArgs, maxArgs int
 	// flags are those that apply, besides --output.
 	flags string
-	run   func(ctx context.Context, t terminal, a *access, names []string) error
+	run   func(ctx context.Context, env terminal, names []string) error
 }
 
 // comparison returns the sides that the flags choose.
@@ -96,7 +96,7 @@ const verifyHelp = `Compare a live cluster with one of these. Refloat changes no
 Exit codes: 0 they match; 1 they differ, or a cluster has objects that are not in Git;
 2 wrong usage; 3 unknown.`
 
-func newVerifyCommand(t terminal, a *access) *cobra.Command {
+func newVerifyCommand(env terminal) *cobra.Command {
 	o := &verifyOptions{}
 	cmd := &cobra.Command{
 		Use:        "verify PLAN [--latest] | --baseline [PLAN] | --git URL_OR_DIR --path PATH",
@@ -105,7 +105,7 @@ func newVerifyCommand(t terminal, a *access) *cobra.Command {
 		Long:       verifyHelp,
 		Args:       o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return orUnknown(o.comparison().run(cmd.Context(), t, a, args))
+			return orUnknown(o.comparison().run(cmd.Context(), env, args))
 		},
 	}
 	flags := cmd.Flags()
@@ -122,8 +122,8 @@ func newVerifyCommand(t terminal, a *access) *cobra.Command {
 }
 
 // comparePlan compares the cluster of a plan with the commit that it was created from.
-func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, names []string) error {
-	c, e, namespace, err := connectWithEngine(a)
+func (o *verifyOptions) comparePlan(ctx context.Context, env terminal, names []string) error {
+	c, e, namespace, err := connectWithEngine(env)
 	if err != nil {
 		return err
 	}
@@ -138,23 +138,23 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 			return err
 		}
 		for _, note := range answer.Warnings {
-			say(t.Err, "note: %s", note)
+			env.say("note: %s", note)
 		}
-		return o.printResult(t, answer.Verification)
+		return o.printResult(env, answer.Verification)
 	}
-	points, err := o.store.of(a)
+	points, err := o.store.of(env)
 	if err != nil {
 		return err
 	}
 	v, err := controller.VerifyPlan(ctx, c, controller.VerifyOptions{
 		Points: points,
-		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, AllowExtra: o.allowExtra, Tell: progressPrinter(t.Err),
-		Note: func(note string) { say(t.Err, "note: %s", note) },
+		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, AllowExtra: o.allowExtra, Tell: progressPrinter(env.Err),
+		Note: func(note string) { env.say("note: %s", note) },
 	})
 	if err != nil {
 		return err
 	}
-	return o.printResult(t, v.Verification)
+	return o.printResult(env, v.Verification)
 }
 
 // progressPrinter returns a function that prints each reason for waiting once.
@@ -169,15 +169,15 @@ func progressPrinter(w io.Writer) func(engine.ApplyProgress) {
 }
 
 // printResult prints the result and returns the exit code.
-func (o *verifyOptions) printResult(t terminal, v *report.Verification) error {
+func (o *verifyOptions) printResult(env terminal, v *report.Verification) error {
 	var err error
 	if o.output.structured() {
-		err = o.output.write(t.Out, verifiedOutput{Matches: v.Matches(), Verification: v})
+		err = o.output.write(env.Out, verifiedOutput{Matches: v.Matches(), Verification: v})
 	} else {
-		err = printVerification(t.Out, v)
+		err = printVerification(env.Out, v)
 	}
 	if err == nil && (!v.Matches() || v.Extra > 0 && !o.allowExtra) {
-		return &exitError{code: exitFailed}
+		return errFailed
 	}
 	return err
 }
@@ -189,8 +189,8 @@ type verifiedOutput struct {
 }
 
 // connectWithEngine is access.connect for commands that also render plans themselves.
-func connectWithEngine(a *access) (c client.Client, e engine.Engine, namespace string, err error) {
-	if c, namespace, err = a.connect(); err == nil {
+func connectWithEngine(env terminal) (c client.Client, e engine.Engine, namespace string, err error) {
+	if c, namespace, err = env.connect(); err == nil {
 		e, err = userEngine()
 	}
 	return c, e, namespace, err

@@ -35,22 +35,22 @@ func (o *targetOptions) addFlags(flags *pflag.FlagSet) {
 }
 
 // compareTarget compares the cluster of the kubeconfig with a repository.
-func (o *verifyOptions) compareTarget(ctx context.Context, t terminal, a *access, _ []string) error {
+func (o *verifyOptions) compareTarget(ctx context.Context, env terminal, _ []string) error {
 	if len(o.target.paths) == 0 {
 		return usageError("--git requires --path")
 	}
-	config, err := a.config()
+	config, err := env.config()
 	if err != nil {
 		return err
 	}
 	if o.target.state.version, err = serverVersion(config); err != nil {
 		return fmt.Errorf("read the version of the API server: %w", err)
 	}
-	v, err := o.verifyTarget(ctx, t, config)
+	v, err := o.verifyTarget(ctx, env, config)
 	if err != nil {
 		return err
 	}
-	return o.printResult(t, v.Verification)
+	return o.printResult(env, v.Verification)
 }
 
 // serverVersion returns the Kubernetes version of a cluster, which its charts were rendered for.
@@ -69,7 +69,7 @@ func serverVersion(config *rest.Config) (string, error) {
 }
 
 // verifyTarget renders the repository and compares it with the cluster.
-func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *rest.Config) (*engine.Verified, error) {
+func (o *verifyOptions) verifyTarget(ctx context.Context, env terminal, config *rest.Config) (*engine.Verified, error) {
 	snapshot, err := openRepository(ctx, o.target.git, o.target.ref)
 	if err != nil {
 		return nil, err
@@ -87,8 +87,8 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 	if len(rendered.Objects) == 0 {
 		return nil, usageError("no Kubernetes objects found in %s", strings.Join(o.target.paths, ", "))
 	}
-	warn(t, manifests.Lines(rendered.Warnings), rendered.Skipped)
-	say(t.Err, "comparing with the cluster at %s", config.Host)
+	warn(env, manifests.Lines(rendered.Warnings), rendered.Skipped)
+	env.say("comparing with the cluster at %s", config.Host)
 	state := &engine.Rendered{
 		Commit:       snapshot.Commit,
 		CommitTime:   snapshot.CommitTime,
@@ -97,5 +97,5 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 		Confidential: rendered.Confidential,
 	}
 	target := engine.Target{Config: config, Simulated: o.target.simulated, Guard: func(context.Context) error { return nil }}
-	return engine.New(engine.Options{}).Verify(ctx, state, target, engine.VerifySettings{Thorough: o.thorough}, progressPrinter(t.Err))
+	return engine.New(engine.Options{}).Verify(ctx, state, target, engine.VerifySettings{Thorough: o.thorough}, progressPrinter(env.Err))
 }

@@ -15,18 +15,18 @@ type versionInfo struct {
 	Platform string `json:"platform"`
 }
 
-func newVersionCommand(t terminal) *cobra.Command {
+func newVersionCommand(env terminal) *cobra.Command {
 	var output outputFormat
 	cmd := &cobra.Command{
 		Use:   "version",
 		Short: "Print the version",
-		Args:  noArgsOr("argument"),
+		Args:  noArgs,
 		RunE: func(*cobra.Command, []string) error {
 			v := versionInfo{Version: release.Version(), Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
 			if output.structured() {
-				return output.write(t.Out, v)
+				return output.write(env.Out, v)
 			}
-			_, err := fmt.Fprintf(t.Out, "refloat %s (%s, %s)\n", v.Version, v.Go, v.Platform)
+			_, err := fmt.Fprintf(env.Out, "refloat %s (%s, %s)\n", v.Version, v.Go, v.Platform)
 			return err
 		},
 	}

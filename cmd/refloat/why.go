@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
-func newWhyCommand(t terminal, a *access) *cobra.Command {
+func newWhyCommand(env terminal) *cobra.Command {
 	var output outputFormat
 	cmd := &cobra.Command{
 		Use:   "why RUN|PLAN",
@@ -22,12 +22,12 @@ func newWhyCommand(t terminal, a *access) *cobra.Command {
 		Long: `Explain why a run is waiting or failed, since when, what happens next, and what you can do.
 For a plan, it explains the current run, or else the last one.`,
 		Args: oneArg(whichRunOrPlan),
-		RunE: a.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
-			run, err := findRun(ctx, t, c, key, false)
+		RunE: env.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
+			run, err := findRun(ctx, env, c, key, false)
 			if err != nil {
 				return err
 			}
-			home, err := a.home()
+			home, err := env.home()
 			if err != nil {
 				return err
 			}
@@ -37,9 +37,9 @@ For a plan, it explains the current run, or else the last one.`,
 				answer.OfferPoint(run, plan, home)
 			}
 			if output.structured() {
-				return output.write(t.Out, answer)
+				return output.write(env.Out, answer)
 			}
-			return writeAnswer(t.Out, answer, time.Local)
+			return writeAnswer(env.Out, answer, time.Local)
 		}),
 	}
 	output.addFlag(cmd.Flags())

@@ -19,7 +19,7 @@ import (
 // writePlan creates or updates the plan of a file. It shows what changes, and asks if that may weaken
 // the plan.
 func writePlan(
-	ctx context.Context, t terminal, c client.Client, desired *v1beta1.RecoveryPlan, file string,
+	ctx context.Context, env terminal, c client.Client, desired *v1beta1.RecoveryPlan, file string,
 ) (*v1beta1.RecoveryPlan, error) {
 	doing := "write the plan of " + file
 	stored, changes, err := compareStored(ctx, c, desired)
@@ -33,12 +33,12 @@ func writePlan(
 	if len(changes) == 0 {
 		return stored, nil
 	}
-	say(t.Err, "%s changes the stored plan %s:", file, stored.Name)
+	env.say("%s changes the stored plan %s:", file, stored.Name)
 	for _, change := range changes {
-		say(t.Err, "  %s", change)
+		env.say("  %s", change)
 	}
 	if slices.ContainsFunc(changes, request.Change.Weakens) {
-		if err := confirmWeaker(t, stored.Name, file); err != nil {
+		if err := confirmWeaker(env, stored.Name, file); err != nil {
 			return nil, err
 		}
 	}
@@ -92,13 +92,13 @@ func addStoredStatus(ctx context.Context, c client.Client, plan *v1beta1.Recover
 }
 
 // confirmWeaker has no flag, because scripts would pass it always.
-func confirmWeaker(t terminal, plan, file string) error {
-	if !t.interactive() {
+func confirmWeaker(env terminal, plan, file string) error {
+	if !env.interactive() {
 		return usageError("this may weaken what protects the cluster of plan %s; nothing was changed. "+
 			"If you mean it, apply the file first: kubectl apply -f %s", plan, file)
 	}
-	fmt.Fprint(t.Err, `This may weaken what protects the cluster. Type "yes" to change the plan: `)
-	if line, _ := bufio.NewReader(t.In).ReadString('\n'); strings.TrimSpace(line) != "yes" {
+	fmt.Fprint(env.Err, `This may weaken what protects the cluster. Type "yes" to change the plan: `)
+	if line, _ := bufio.NewReader(env.In).ReadString('\n'); strings.TrimSpace(line) != "yes" {
 		return usageError("cancelled; nothing was changed")
 	}
 	return nil
@@ -107,11 +107,11 @@ func confirmWeaker(t terminal, plan, file string) error {
 // drillFile drills the plan of a file. Unless a stored plan is the same, the drill gets a temporary one,
 // so that its result is no evidence for any other.
 func drillFile(
-	ctx context.Context, t terminal, c client.WithWatch, desired *v1beta1.RecoveryPlan, op operationCommand, o *runOptions,
+	ctx context.Context, env terminal, c client.WithWatch, desired *v1beta1.RecoveryPlan, op operationCommand, o *runOptions,
 ) error {
 	// If the file cannot replace the stored plan, it differs.
 	if stored, changes, err := compareStored(ctx, c, desired); err == nil && stored != nil && len(changes) == 0 {
-		return requestRun(ctx, t, c, stored, op, o)
+		return requestRun(ctx, env, c, stored, op, o)
 	}
 	plan := request.Temporary(desired)
 	if err := request.CreatePlan(ctx, c, plan); err != nil {
@@ -121,8 +121,8 @@ func drillFile(
 	if err != nil {
 		err = notCreated(err)
 	} else if err = request.DeleteWith(ctx, c, plan, run); err == nil {
-		say(t.Err, "%s is not stored; the drill uses it as the temporary plan %s", o.file, plan.Name)
-		err = followNew(ctx, t, c, run, op, o)
+		env.say("%s is not stored; the drill uses it as the temporary plan %s", o.file, plan.Name)
+		err = followNew(ctx, env, c, run, op, o)
 	}
 	if exitCode(err) == exitStillRunning || err == nil && o.detach || run != nil && o.keep > 0 {
 		return err // the drill may still need the plan, which is deleted with the run
@@ -130,7 +130,7 @@ func drillFile(
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
 	defer cancel()
 	if failed := c.Delete(ctx, plan, client.Preconditions{UID: &plan.UID}); client.IgnoreNotFound(failed) != nil {
-		say(t.Err, "warning: %v", explain(failed, "delete the temporary plan "+plan.Name))
+		env.say("warning: %v", explain(failed, "delete the temporary plan "+plan.Name))
 	}
 	return err
 }
