@@ -33,7 +33,7 @@ run did not succeed; 2 wrong usage, or the file is not an attestation.`,
 				return err
 			}
 			env.say("the signature is valid for the key in %s", key)
-			if err := reportFormat(output).write(env.Out, r); err != nil {
+			if err := printReport(env.Out, output, r); err != nil {
 				return err
 			}
 			if r.Result != v1beta1.ResultSucceeded {
@@ -52,13 +52,9 @@ func openAttestation(ctx context.Context, file, keyFile string) (*report.Report,
 	if keyFile == "" {
 		return nil, usageError("--public-key is required: the file with the public key (PEM)")
 	}
-	text, err := readSmall(keyFile)
+	key, err := parseFile("--public-key", keyFile, maxSmallFile, attestation.ParseVerifyingKey)
 	if err != nil {
-		return nil, usageError("--public-key: %w", err)
-	}
-	key, err := attestation.ParseVerifyingKey(text)
-	if err != nil {
-		return nil, usageError("--public-key %s: %w", keyFile, err)
+		return nil, err
 	}
 	envelope, err := readAtMost(file, report.MaxBytes)
 	if err != nil {
@@ -74,16 +70,16 @@ func openAttestation(ctx context.Context, file, keyFile string) (*report.Report,
 	return report.FromJSON(payload)
 }
 
-func readSigningKey(file string) (*attestation.SigningKey, error) {
-	text, err := readSmall(file)
+// parseFile reads and parses the file that a flag names.
+func parseFile[T any](flag, file string, limit int, parse func([]byte) (T, error)) (value T, err error) {
+	content, err := readAtMost(file, limit)
 	if err != nil {
-		return nil, usageError("--signing-key: %w", err)
+		return value, usageError("%s: %w", flag, err)
 	}
-	key, err := attestation.ParseSigningKey(text)
-	if err != nil {
-		return nil, usageError("--signing-key %s: %w", file, err)
+	if value, err = parse(content); err != nil {
+		return value, usageError("%s %s: %w", flag, file, err)
 	}
-	return key, nil
+	return value, nil
 }
 
 // maxSmallFile limits keys and files of settings, in bytes.

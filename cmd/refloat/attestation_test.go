@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -44,7 +45,7 @@ func keyPair(t *testing.T, dir, name string) (private, public string) {
 // attestationFile stores a report as the controller does, exports it as --report-dir does, and returns the file with its attestation.
 func attestationFile(t *testing.T, keyFile string, r *report.Report) string {
 	t.Helper()
-	key, err := readSigningKey(keyFile)
+	key, err := parseFile("--signing-key", keyFile, maxSmallFile, attestation.ParseSigningKey)
 	must(t, err)
 	data, err := r.BinaryData(t.Context(), key)
 	must(t, err)

@@ -40,7 +40,7 @@ func (o *verifyOptions) compareBaseline(ctx context.Context, env terminal, names
 	if err != nil {
 		return err
 	}
-	switch o.output.outputFormat {
+	switch o.output {
 	case "":
 		err = baseline.WriteText(env.Out, r)
 	case "html":
@@ -62,28 +62,7 @@ func (o *verifyOptions) allowed() (verify.Allowances, error) {
 	if o.allowedFile == "" {
 		return nil, nil
 	}
-	content, err := readSmall(o.allowedFile)
-	if err != nil {
-		return nil, usageError("--allowed: %w", err)
-	}
-	allowed, err := verify.ParseAllowances(content)
-	if err != nil {
-		return nil, usageError("--allowed %s: %w", o.allowedFile, err)
-	}
-	return allowed, nil
-}
-
-// pageFormat is an outputFormat that can also be html.
-type pageFormat struct{ outputFormat }
-
-// Set implements pflag.Value.
-func (o *pageFormat) Set(s string) error {
-	if s == "html" {
-		o.outputFormat = "html"
-	} else if o.outputFormat.Set(s) != nil {
-		return usageError("unknown output format %q; use text, json, yaml or html", s)
-	}
-	return nil
+	return parseFile("--allowed", o.allowedFile, maxSmallFile, verify.ParseAllowances)
 }
 
 // selectPlans returns the selected plans, sorted by name. It fails if there are none.

@@ -67,12 +67,7 @@ func checkPlan(ctx context.Context, env terminal, c client.WithWatch, key client
 		}
 	}
 	answer := checkAnswerOf(plan, time.Now())
-	if o.output.structured() {
-		err = o.output.write(env.Out, answer)
-	} else {
-		err = answer.print(env.Out)
-	}
-	if err != nil {
+	if err := o.output.print(env.Out, answer); err != nil {
 		return err
 	}
 	switch answer.Recoverable {
@@ -157,7 +152,7 @@ func answered(plan *v1beta1.RecoveryPlan, request string) bool {
 	return r != nil && r.LastHandledRequest == request
 }
 
-// checkAnswer is the JSON and YAML output of check.
+// checkAnswer is the output of check.
 type checkAnswer struct {
 	Plan string `json:"plan"`
 	verdict.Health
@@ -175,7 +170,8 @@ func checkAnswerOf(plan *v1beta1.RecoveryPlan, now time.Time) checkAnswer {
 	}
 }
 
-func (a checkAnswer) print(w io.Writer) error {
+// WriteText writes the output for people.
+func (a checkAnswer) WriteText(w io.Writer) error {
 	out := fmt.Sprintf("plan %s: %s\n", a.Plan, a.Sentence())
 	if a.CheckedAt != nil {
 		out += fmt.Sprintf("\nChecked     %s (%s ago)\n", text.Timestamp(a.CheckedAt), age(a.CheckedAt.Time))

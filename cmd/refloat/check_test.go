@@ -28,7 +28,7 @@ func TestCheckPrintsProblems(t *testing.T) {
 	})
 	plan.Status.Check.NextAt = nil
 	var out bytes.Buffer
-	if err := checkAnswerOf(plan, noon).print(&out); err != nil {
+	if err := checkAnswerOf(plan, noon).WriteText(&out); err != nil {
 		t.Fatal(err)
 	}
 	want := []string{
@@ -45,7 +45,7 @@ func TestCheckPrintsProblems(t *testing.T) {
 		t.Error(diff)
 	}
 	out.Reset()
-	if err := checkAnswerOf(&v1beta1.RecoveryPlan{}, noon).print(&out); err != nil || !strings.Contains(out.String(), "unknown: it has not been checked yet") {
+	if err := checkAnswerOf(&v1beta1.RecoveryPlan{}, noon).WriteText(&out); err != nil || !strings.Contains(out.String(), "unknown: it has not been checked yet") {
 		t.Errorf("%v %q", err, out.String())
 	}
 }
@@ -58,7 +58,7 @@ func TestCheckNamesTheRun(t *testing.T) {
 		plan := checkedPlan(func(*verdict.Verdict) {})
 		plan.Status.LastRuns = []v1beta1.LastRun{{Proves: true, Name: "dev-1", Operation: operation}}
 		var out bytes.Buffer
-		if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "\n"+want) {
+		if err := checkAnswerOf(plan, noon).WriteText(&out); err != nil || !strings.Contains(out.String(), "\n"+want) {
 			t.Errorf("%s: %v %q", operation, err, out.String())
 		}
 	}
@@ -76,7 +76,7 @@ func TestCheckPrintsDates(t *testing.T) {
 	expiringCA(&later)
 	verdict.Record(plan, later, plan.Generation, "", now)
 	var out bytes.Buffer
-	if err := checkAnswerOf(plan, now).print(&out); err != nil {
+	if err := checkAnswerOf(plan, now).WriteText(&out); err != nil {
 		t.Fatal(err)
 	}
 	const end = `
@@ -95,7 +95,7 @@ func TestCheckSaysWhatItSkipped(t *testing.T) {
 		v.Add("Charts", v1beta1.SeverityBlocker, "gone")
 	})
 	var out bytes.Buffer
-	if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "the checks of their content were skipped") {
+	if err := checkAnswerOf(plan, noon).WriteText(&out); err != nil || !strings.Contains(out.String(), "the checks of their content were skipped") {
 		t.Errorf("%v %q", err, out.String())
 	}
 }

@@ -98,7 +98,7 @@ func (r *tryCall) lintForDemo(ctx context.Context, args []string) (_ *try.Cluste
 	if cluster := r.trial.Clusters[0]; cluster.Verdict != try.No {
 		return cluster, nil
 	}
-	if err := ci.Text(r.env.Err, r.trial.Clusters); err != nil {
+	if err := ci.Text(r.Err, r.trial.Clusters); err != nil {
 		return nil, err
 	}
 	return nil, errors.New("the demo needs a cluster that would come up. Fix the errors above, or choose another cluster with --path")
@@ -120,7 +120,7 @@ func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) err
 		return explain(err, "create the plan")
 	}
 	box := &demoSandbox{dir: workdir.Sandbox(r.trial.Work), trial: &r.trial}
-	screen := &demoScreen{env: r.env, client: c}
+	screen := &demoScreen{terminal: r.terminal, client: c}
 	results, failure := (&demo.Demo{Client: c, Plan: plan, Sandbox: box, Screen: screen, Clock: clock.RealClock{}}).Run(ctx)
 	screen.clear()
 	if ctx.Err() != nil {
@@ -129,15 +129,15 @@ func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) err
 	if failure = errors.Join(failure, r.showResults(ctx, c, cluster, results)); failure == nil {
 		failure = outcome(results[len(results)-1].Run)
 	} else {
-		r.env.say("refloat: %v", failure) // now, because the sandbox may stay for a long time
+		r.say("refloat: %v", failure) // now, because the sandbox may stay for a long time
 		failure = errFailed
 	}
 	if !keep {
 		return failure
 	}
 	kubeconfig := sandbox.Kubeconfig(box.dir)
-	r.env.say("\nThe sandbox runs until you press Ctrl-C. To use it in another terminal: export KUBECONFIG=%s", kubeconfig)
-	return cmp.Or(serveUI(ctx, r.env, false), failure)
+	r.say("\nThe sandbox runs until you press Ctrl-C. To use it in another terminal: export KUBECONFIG=%s", kubeconfig)
+	return cmp.Or(serveUI(ctx, r.terminal, false), failure)
 }
 
 // prepareHelper spares a run the wait for refloat-helper, which the time limit of its preflight would end.
@@ -158,13 +158,11 @@ func (r *tryCall) showResults(ctx context.Context, c client.Client, cluster *try
 	if len(results) == 0 {
 		return nil
 	}
-	r.env.say("")
-	if err := demo.WriteTable(r.env.Out, results); err != nil {
+	r.say("")
+	if err := demo.WriteTable(r.Out, results); err != nil {
 		return err
 	}
-	for _, gap := range cluster.Gaps {
-		r.env.say("note: %s", gap)
-	}
+	r.sayEach("note: %s", cluster.Gaps)
 	if r.reportDir == "" {
 		return errors.New("the report was not written, because HOME is not set. Use --report-dir")
 	}
@@ -174,7 +172,7 @@ func (r *tryCall) showResults(ctx context.Context, c client.Client, cluster *try
 	if err := cmp.Or(err, pathErr); err != nil {
 		return fmt.Errorf("write the report of run %s: %w", last.Name, err)
 	}
-	r.env.print("\nReport: %s", &url.URL{Scheme: "file", Path: page})
+	r.print("\nReport: %s", &url.URL{Scheme: "file", Path: page})
 	return nil
 }
 
@@ -193,7 +191,7 @@ func (s *demoSandbox) Push(broken bool) (string, error) { return s.trial.Push(br
 
 // demoScreen implements demo.Screen.
 type demoScreen struct {
-	env    terminal
+	terminal
 	client client.WithWatch
 	// stopCountdown is nil unless a countdown runs.
 	stopCountdown func()
@@ -201,12 +199,12 @@ type demoScreen struct {
 
 func (s *demoScreen) Step(sentence string) {
 	s.clear()
-	s.env.say("\n%s", sentence)
+	s.say("\n%s", sentence)
 }
 
 func (s *demoScreen) Follow(ctx context.Context, run client.ObjectKey) (*v1beta1.RecoveryRun, error) {
 	s.clear()
-	return watchInSandbox(ctx, s.env, s.client, run)
+	return watchInSandbox(ctx, s.terminal, s.client, run)
 }
 
 // Waiting prints one line. On a terminal, the line counts the seconds down and disappears afterwards.
@@ -219,15 +217,15 @@ func (s *demoScreen) Waiting(what string, due time.Time) {
 		}
 		return fmt.Sprintf("◎ %-10s %7s  for %s", "Waiting", left, what)
 	}
-	if !s.env.smart() {
-		s.env.say("%s", line())
+	if !s.smart() {
+		s.say("%s", line())
 		return
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	var painter sync.WaitGroup
 	painter.Go(func() {
-		wait.UntilWithContext(ctx, func(context.Context) { paint(s.env.Err, line()) }, time.Second)
-		paint(s.env.Err, "")
+		wait.UntilWithContext(ctx, func(context.Context) { paint(s.Err, line()) }, time.Second)
+		paint(s.Err, "")
 	})
 	s.stopCountdown = func() { cancel(); painter.Wait() }
 }

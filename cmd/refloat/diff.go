@@ -27,7 +27,7 @@ func (o *verifyOptions) compareLatest(ctx context.Context, env terminal, names [
 	if err != nil {
 		return err
 	}
-	if err := d.write(env.Out, o.output.outputFormat); err != nil || len(d.Added)+len(d.Changed)+len(d.Removed) == 0 {
+	if err := o.output.print(env.Out, d); err != nil || len(d.Added)+len(d.Changed)+len(d.Removed) == 0 {
 		return err
 	}
 	return errFailed
@@ -44,14 +44,14 @@ func diffPlan(ctx context.Context, env terminal, name string) (*difference, erro
 	}
 	if ask := askerFor(ctx, c, plan); ask != nil {
 		answer, err := ask(v1beta1.RequestVerifyLatest, planrequest.Options{})
-		warn(env, answer.Warnings, nil)
+		env.warn(answer.Warnings)
 		return differenceOf(answer.Commit, answer.Verification), err
 	}
 	rendered, v, err := controller.DiffPlan(ctx, c, e, plan)
 	if err != nil {
 		return nil, err
 	}
-	warn(env, rendered.Warnings, nil)
+	env.warn(rendered.Warnings)
 	return differenceOf(rendered.Commit, v.Verification), nil
 }
 
@@ -63,10 +63,8 @@ func differenceOf(commit string, v *report.Verification) *difference {
 	return &difference{Commit: commit, Added: v.Details.Missing, Changed: v.Details.Changed, Removed: v.Details.Extra}
 }
 
-func (d *difference) write(w io.Writer, format outputFormat) error {
-	if format.structured() {
-		return format.write(w, d)
-	}
+// WriteText writes the output for people.
+func (d *difference) WriteText(w io.Writer) error {
 	var b strings.Builder
 	for _, f := range d.Added {
 		fmt.Fprintf(&b, "+ %s (%s)\n", f.ID, f.Origin)

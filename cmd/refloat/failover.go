@@ -116,11 +116,8 @@ func (o *failoverOptions) addFailoverFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the name of the active cluster")
 }
 
-func startFailover(ctx context.Context, env terminal, op operationCommand, o *failoverOptions, name string) (err error) {
-	if err := o.checkOverride(); err != nil {
-		return err
-	}
-	if o.point, err = o.pointFlags.selector(); err != nil {
+func startFailover(ctx context.Context, env terminal, op operationCommand, o *failoverOptions, name string) error {
+	if err := o.checkFlags(); err != nil {
 		return err
 	}
 	c, namespace, err := env.connect()

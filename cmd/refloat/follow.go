@@ -191,9 +191,7 @@ func finish(ctx context.Context, env terminal, c client.Client, run *v1beta1.Rec
 		if err != nil { // the run can succeed without a report file
 			env.say("the report could not be written: %v", err)
 		}
-		for _, f := range files {
-			env.say("report: %s", f)
-		}
+		env.sayEach("report: %s", files)
 	}
 	nameCopy(env, run)
 	if o.output.structured() {
@@ -201,7 +199,7 @@ func finish(ctx context.Context, env terminal, c client.Client, run *v1beta1.Rec
 		if err != nil {
 			return err
 		}
-		if err := reportFormat(o.output).write(env.Out, r); err != nil {
+		if err := printReport(env.Out, o.output, r); err != nil {
 			return err
 		}
 	} else if run.Status.ReportBytes > 0 {

@@ -54,7 +54,7 @@ func followSeveral(ctx context.Context, env terminal, c client.WithWatch, runs [
 	case err != nil:
 		return err
 	}
-	if err := reportSeveral(ctx, env, c, ended, reportFormat(o.output), o.reportDir); err != nil {
+	if err := reportSeveral(ctx, env, c, ended, o.output, o.reportDir); err != nil {
 		return err
 	}
 	var worst error
@@ -112,7 +112,7 @@ func (p progressOf) Write(line []byte) (int, error) {
 
 // reportSeveral prints one report for finished runs. With a directory, it also writes that and the report of each run.
 func reportSeveral(
-	ctx context.Context, env terminal, c client.Client, runs []*v1beta1.RecoveryRun, format reportFormat, dir string,
+	ctx context.Context, env terminal, c client.Client, runs []*v1beta1.RecoveryRun, format outputFormat, dir string,
 ) (err error) {
 	reports := make([]*report.Report, len(runs))
 	for i, run := range runs {
@@ -129,10 +129,7 @@ func reportSeveral(
 			env.say("reports: %s", dir)
 		}
 	}
-	if format != "" {
-		return outputFormat(format).write(env.Out, group)
-	}
-	return group.WriteText(env.Out)
+	return format.print(env.Out, group)
 }
 
 func writeCombined(group *report.Combined, dir string) error {

@@ -49,7 +49,7 @@ func (f *imageFlags) show(ctx context.Context, env terminal, o *planOptions, ren
 		return err
 	}
 	view.Commit = commit
-	return cmp.Or(view.write(env.Out, o.output), view.exit())
+	return cmp.Or(o.output.print(env.Out, view), view.exit())
 }
 
 // unchecked reports whether the command cannot tell if an image can be pulled.
@@ -124,10 +124,8 @@ func (v imagesView) exit() error {
 	return nil
 }
 
-func (v imagesView) write(w io.Writer, format outputFormat) error {
-	if format.structured() {
-		return format.write(w, v)
-	}
+// WriteText writes the output for people.
+func (v imagesView) WriteText(w io.Writer) error {
 	var b strings.Builder
 	line := func(label, value string) {
 		if value != "" {

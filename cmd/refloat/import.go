@@ -88,11 +88,7 @@ func printDraft(env terminal, d *onboard.Draft) error {
 	} else {
 		env.say("✗ %s: %s to do before a rebuild", d.Plan.Name, text.Count(len(d.Missing), "thing"))
 	}
-	for _, line := range d.Missing {
-		env.say("  - %s", line)
-	}
-	for _, line := range d.Notes {
-		env.say("  note: %s", line)
-	}
+	env.sayEach("  - %s", d.Missing)
+	env.sayEach("  note: %s", d.Notes)
 	return nil
 }

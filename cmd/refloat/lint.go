@@ -12,7 +12,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/refloat-dev/refloat/api/keys"
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -28,13 +27,10 @@ import (
 
 type lintOptions struct {
 	repositoryFlags
-	file    string
 	secrets []string
 	failOn  string
 	rules   bool
 	output  string
-	// plan is nil with --git.
-	plan *v1beta1.RecoveryPlan
 }
 
 func newLintCommand(env terminal) *cobra.Command {
@@ -52,7 +48,7 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 		Example: `  refloat lint --git . --path deploy
   refloat lint --git https://git.example.com/platform/fleet.git --ref main --path clusters/dev/state -o sarif
   refloat lint -f plan.yaml --fail-on warning`,
-		Args: func(_ *cobra.Command, args []string) error { return o.checkArgs(args) },
+		Args: o.checkArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if o.rules {
 				return o.list(env.Out)
@@ -73,7 +69,7 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 	return cmd
 }
 
-func (o *lintOptions) checkArgs(args []string) error {
+func (o *lintOptions) checkArgs(_ *cobra.Command, args []string) error {
 	switch {
 	case len(args) > 0:
 		return usageError("unexpected argument %q. Try: refloat lint --git . --path DIR", args[0])
@@ -110,31 +106,28 @@ func (o *lintOptions) list(w io.Writer) error {
 
 // check fetches and checks the repository, and prints the warnings.
 func (o *lintOptions) check(ctx context.Context, env terminal) (*source.Snapshot, linter.Result, error) {
-	snapshot, paths, secrets, err := o.open(ctx)
+	snapshot, paths, err := o.open(ctx, env, nil)
 	if err != nil {
 		return nil, linter.Result{}, err
 	}
-	options, err := o.expandOptions(secrets)
+	options, err := o.expandOptions()
 	if err != nil {
 		return nil, linter.Result{}, err
 	}
 	options.DetectOpenShift = o.plan == nil
 	o.state.forPaths(&options, paths)
-	l := linter.Linter{Release: o.state.version, Now: time.Now()}
 	config, err := repoconfig.Read(snapshot.FS)
 	if err != nil {
 		return nil, linter.Result{}, badInput(err)
 	}
-	if l.Ignore = config.Ignore; o.plan != nil {
-		l.Plan = o.plan.Spec
-	}
+	l := linter.Linter{Release: o.state.version, Now: time.Now(), Ignore: config.Ignore, Plan: o.spec}
 	var notes []string
 	l.Cluster, l.ClusterFaults, notes = lintCluster(ctx, snapshot, o.plan, options)
 	checked, err := l.Check(ctx, snapshot, paths, options)
 	if err != nil {
 		return nil, checked, badInput(err)
 	}
-	warn(env, slices.Concat(snapshot.Warnings, checked.Warnings, notes), nil)
+	env.warn(slices.Concat(snapshot.Warnings, checked.Warnings, notes))
 	return snapshot, checked, nil
 }
 
@@ -167,51 +160,28 @@ func (o *lintOptions) secretIDs() (secrets []manifests.ID) {
 	return secrets
 }
 
-// open fetches the repository and returns the paths and the known bootstrap Secrets.
-func (o *lintOptions) open(ctx context.Context) (*source.Snapshot, []string, []manifests.ID, error) {
-	secrets := o.secretIDs()
-	if o.git != "" {
-		snapshot, err := openRepository(ctx, o.git, o.ref)
-		return snapshot, o.paths, secrets, err
-	}
-	plan, err := readPlanFile(o.file)
-	if err != nil {
-		return nil, nil, nil, err
-	}
-	for _, s := range plan.Spec.BootstrapSecrets {
-		secrets = append(secrets, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name})
-	}
-	for _, k := range plan.Spec.KnownKinds {
+// expandOptions includes everything and decrypts nothing. Sources that cannot be expanded are
+// skipped and reported.
+func (o *lintOptions) expandOptions() (gitops.Options, error) {
+	for _, k := range o.spec.KnownKinds {
 		text := k.Group + "/" + k.Kind
 		if k.ClusterScoped {
 			text += ":cluster"
 		}
 		o.state.kinds = append(o.state.kinds, text)
 	}
-	o.state.planned(plan.Spec.ArgoCD)
-	planned := &planOptions{file: o.file}
-	snapshot, paths, err := planned.open(ctx, terminal{}, nil)
-	o.plan, o.state.byPath = plan, planned.state.byPath
-	return snapshot, paths, secrets, err
-}
-
-// expandOptions includes everything and decrypts nothing. Sources that cannot be expanded are
-// skipped and reported.
-func (o *lintOptions) expandOptions(secrets []manifests.ID) (gitops.Options, error) {
 	options, err := o.state.options()
 	options.AllowRemoteBases, options.Decrypt, options.Decryption = o.remote, lint.Closed{}, closed{}
 	options.Mode, options.Screen = gitops.Lint, &gitops.Screen{}
-	if o.plan != nil {
-		for _, m := range o.plan.Spec.DependencyMirrors {
-			if m.SecretRef == nil { // lint cannot read a Secret
-				options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
-			}
+	for _, m := range o.spec.DependencyMirrors {
+		if m.SecretRef == nil { // lint cannot read a Secret
+			options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
 		}
 	}
 	if options.Remotes != nil {
 		options.Remotes.Own.URL = o.git
 	}
-	for _, id := range secrets {
+	for _, id := range append(o.secretIDs(), o.plannedSecrets()...) {
 		if !slices.Contains(gitops.IDs(options.BootstrapSecrets), id) {
 			options.BootstrapSecrets = append(options.BootstrapSecrets, gitops.BootstrapSecret{
 				Kind:      id.Kind,

@@ -49,7 +49,7 @@ func showLoss(ctx context.Context, env terminal, c client.Client, namespace, pla
 	if err != nil {
 		return err
 	}
-	warn(env, p.Rendered.Warnings, nil)
+	env.warn(p.Rendered.Warnings)
 	if output.structured() {
 		err = output.write(env.Out, lossOutput{
 			Plan: plan, Cluster: p.Plan.Spec.Cluster.Name, Commit: p.Rendered.Commit, Clean: p.Clean(), Preview: p.Preview,

@@ -75,7 +75,7 @@ Nothing is paused or changed. You need the right to read Secrets in all namespac
 				return usageError("--signing-key is required, because anyone can encrypt a file for you. " +
 					"Create one: openssl genpkey -algorithm ed25519 -out key.pem")
 			}
-			if w.Key, err = readSigningKey(signingKey); err != nil {
+			if w.Key, err = parseFile("--signing-key", signingKey, maxSmallFile, attestation.ParseSigningKey); err != nil {
 				return err
 			}
 			if w.From, err = wholeCluster(env.access); err != nil {

@@ -14,7 +14,7 @@ import (
 
 // managementDrill is refloat management drill.
 type managementDrill struct {
-	env terminal
+	terminal
 
 	version string
 	output  outputFormat
@@ -23,7 +23,7 @@ type managementDrill struct {
 }
 
 func newManagementDrillCommand(env terminal) *cobra.Command {
-	d := &managementDrill{env: env, version: assets.AnyVersion}
+	d := &managementDrill{terminal: env, version: assets.AnyVersion}
 	cmd := &cobra.Command{
 		Use:   "drill BACKUP|TARGET --identity KEYS --public-key FILE",
 		Short: "Test a backup of the management cluster",
@@ -46,43 +46,43 @@ func (d *managementDrill) run(ctx context.Context, backups string) error {
 	if err := d.keys.read(); err != nil {
 		return err
 	}
-	live, err := wholeCluster(d.env.access)
+	live, err := wholeCluster(d.access)
 	if err != nil {
 		return err
 	}
 	result, err := (&drill.Drill{
-		Live: live, Version: d.version, Say: d.env.say, Explain: explain, Mask: withoutSecrets,
+		Live: live, Version: d.version, Say: d.say, Explain: explain, Mask: withoutSecrets,
 		Connect: func(file string) (*backup.Management, error) { return wholeCluster(&access{kubeconfig: file}) },
 		Open: func(ctx context.Context, m *backup.Management) (*backup.Backup, error) {
-			return openBackup(ctx, d.env, m, backups, &d.keys)
+			return openBackup(ctx, d.terminal, m, backups, &d.keys)
 		},
-		Step: func(name string) func(error) { return showStep(d.env.Err, name) },
+		Step: func(name string) func(error) { return showStep(d.Err, name) },
 	}).Run(ctx)
 	if err != nil {
 		return err
 	}
-	if err := d.print(result); err != nil || result.Passed {
+	if err := d.printResult(result); err != nil || result.Passed {
 		return err
 	}
 	return errFailed // the result has the reasons
 }
 
-func (d *managementDrill) print(result *backup.Drill) error {
+func (d *managementDrill) printResult(result *backup.Drill) error {
 	if d.output.structured() {
-		return d.output.write(d.env.Out, result)
+		return d.output.write(d.Out, result)
 	}
 	for _, c := range result.Clusters {
 		if c.Problem == "" {
-			d.env.print("%s: would be adopted", c.Name)
+			d.print("%s: would be adopted", c.Name)
 		} else {
-			d.env.print("%s: would not be adopted: %s", c.Name, c.Problem)
+			d.print("%s: would not be adopted: %s", c.Name, c.Problem)
 		}
 	}
 	for _, note := range result.Notes {
-		d.env.print("note: %s", note)
+		d.print("note: %s", note)
 	}
 	for _, problem := range result.Problems {
-		d.env.print("problem: %s", problem)
+		d.print("problem: %s", problem)
 	}
 	verdict := "✗ drill failed"
 	if result.Passed {
@@ -92,7 +92,7 @@ func (d *managementDrill) print(result *backup.Drill) error {
 		verdict += fmt.Sprintf(": %d of %s would be adopted; restore time %s; backup of %s", result.Adopted(),
 			text.Count(len(result.Clusters), "cluster"), text.Seconds(result.RestoreTime.Duration), localTime(result.Backup.TakenAt))
 	}
-	d.env.print("%s", verdict)
+	d.print("%s", verdict)
 	return nil
 }
 

@@ -28,10 +28,11 @@ func (o *runOptions) addOverrides(flags *pflag.FlagSet) {
 	})
 }
 
-// checkOverride requires a reason, which is stored in the report.
-func (o *runOptions) checkOverride() error {
+// checkFlags requires a reason for an override, which is stored in the report, and reads the choice of a recovery point.
+func (o *runOptions) checkFlags() (err error) {
 	if len(o.overrides) > 0 && o.reason == "" {
 		return usageError("--override requires --reason")
 	}
-	return nil
+	o.point, err = o.pointFlags.selector()
+	return err
 }

@@ -35,7 +35,15 @@ type repositoryFlags struct {
 	ref    string
 	paths  []string
 	remote bool
+	file   string
 	state  stateFlags
+
+	// plan is nil with --git.
+	plan *v1beta1.RecoveryPlan
+	// spec is that of the plan; empty with --git.
+	spec v1beta1.RecoveryPlanSpec
+	// own are the options of the repository, for definitions that use another revision of it.
+	own source.Options
 }
 
 func (o *repositoryFlags) addRepository(flags *pflag.FlagSet) {
@@ -59,19 +67,12 @@ func (o *repositoryFlags) checkPaths() error {
 
 type planOptions struct {
 	repositoryFlags
-	file  string
 	drill bool
 	// unapplied is true for render.
 	unapplied bool
 	// lenient is true for render --images, which lists as much as it can render.
 	lenient bool
-	// plan is nil with --git.
-	plan *v1beta1.RecoveryPlan
-	// spec is that of the plan; empty with --git.
-	spec v1beta1.RecoveryPlanSpec
-	// own are the options of the repository, for definitions that use another revision of it.
-	own    source.Options
-	output outputFormat
+	output  outputFormat
 }
 
 func newPlanCommand(env terminal) *cobra.Command {
@@ -84,7 +85,7 @@ why. Nothing is changed. --git needs no cluster; it reads a plain directory as i
 work tree at its HEAD commit.`,
 		Example: `  refloat plan --git https://git.example.com/platform/fleet.git --ref main --path clusters/dev/state
   refloat plan --git . --path deploy`,
-		Args: func(_ *cobra.Command, args []string) error { return o.checkArgs(args) },
+		Args: o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			snapshot, paths, err := o.open(cmd.Context(), env, args)
 			if err != nil {
@@ -108,7 +109,7 @@ func (o *planOptions) addFlags(flags *pflag.FlagSet) {
 	o.output.addFlag(flags)
 }
 
-func (o *planOptions) checkArgs(args []string) error {
+func (o *planOptions) checkArgs(_ *cobra.Command, args []string) error {
 	given := 0
 	for _, present := range []bool{len(args) > 0, o.file != "", o.git != ""} {
 		if present {
@@ -125,7 +126,7 @@ func (o *planOptions) checkArgs(args []string) error {
 }
 
 // open fetches the repository.
-func (o *planOptions) open(ctx context.Context, env terminal, args []string) (*source.Snapshot, []string, error) {
+func (o *repositoryFlags) open(ctx context.Context, env terminal, args []string) (*source.Snapshot, []string, error) {
 	if o.git != "" {
 		o.own.URL = o.git
 		snapshot, err := openRepository(ctx, o.git, o.ref)
@@ -178,7 +179,7 @@ func secretOf(src v1beta1.GitSource) string {
 	return ""
 }
 
-func (o *planOptions) readPlan(ctx context.Context, env terminal, args []string) (*v1beta1.RecoveryPlan, error) {
+func (o *repositoryFlags) readPlan(ctx context.Context, env terminal, args []string) (*v1beta1.RecoveryPlan, error) {
 	if o.file != "" {
 		return readPlanFile(o.file)
 	}
@@ -320,17 +321,6 @@ func withSkipped(err error, rendered *gitops.Result, offline bool) error {
 	return fmt.Errorf("%w\n%s", err, hint)
 }
 
-// warn prints warnings about uncommitted changes, which are ignored, and about charts that were
-// skipped and may contain missing definitions.
-func warn(env terminal, warnings []string, skipped []gitops.Skipped) {
-	for _, warning := range warnings {
-		env.say("warning: %s", warning)
-	}
-	for _, s := range skipped {
-		env.say("skipped: %s", s.Reason)
-	}
-}
-
 // expandOptions returns the options from the flags and from the plan.
 func (o *planOptions) expandOptions() (gitops.Options, error) {
 	options, err := o.state.options()
@@ -357,7 +347,11 @@ func (o *planOptions) expandOptions() (gitops.Options, error) {
 
 // existing returns the bootstrap Secrets of the flags and of the plan.
 func (o *planOptions) existing(options gitops.Options) []manifests.ID {
-	ids := gitops.IDs(options.BootstrapSecrets)
+	return append(gitops.IDs(options.BootstrapSecrets), o.plannedSecrets()...)
+}
+
+// plannedSecrets returns the bootstrap Secrets of the plan.
+func (o *repositoryFlags) plannedSecrets() (ids []manifests.ID) {
 	for _, s := range o.spec.BootstrapSecrets {
 		ids = append(ids, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name})
 	}
@@ -390,4 +384,12 @@ func badInput(err error) error {
 		return err
 	}
 	return &exitError{code: exitUsage, err: err}
+}
+
+// warnExpanded prints the warnings of a rendering, and the charts that were skipped and may contain missing definitions.
+func warnExpanded(env terminal, rendered *gitops.Result) {
+	env.warn(manifests.Lines(rendered.Warnings))
+	for _, s := range rendered.Skipped {
+		env.say("skipped: %s", s.Reason)
+	}
 }

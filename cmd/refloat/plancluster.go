@@ -61,7 +61,7 @@ func (o *planOptions) cluster(
 	if err != nil {
 		return nil, badInput(withFlag(err))
 	}
-	warn(env, m.Notes, nil)
+	env.warn(m.Notes)
 	return &engine.ClusterPath{Objects: m.Sources(), Live: m.Live()}, nil
 }
 

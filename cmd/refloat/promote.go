@@ -102,7 +102,7 @@ func (o *promoteOptions) run(ctx context.Context, env terminal, name string) err
 		Candidates: promotion.Candidates(src, origin, record, running, time.Now()),
 	}
 	err = o.promote(ctx, env, c, plan, v)
-	if written := v.write(env.Out, o.output); err != nil || written != nil {
+	if written := o.output.print(env.Out, v); err != nil || written != nil {
 		return cmp.Or(err, written)
 	}
 	env.say("%s", o.next(v, plan.Namespace))
@@ -131,13 +131,11 @@ func (o *promoteOptions) promote(ctx context.Context, env terminal, c client.Cli
 			"To promote it anyway, add --rollback", to.Commit, v.Current, v.Plan, source.LogDepth)
 	}
 	standbys, err := promotion.Standbys(ctx, c, plan, to.Commit)
-	for _, name := range standbys {
-		env.say("warning: plan %s takes over in a failover, but does not have this commit; promote it, too", name)
-	}
+	env.sayEach("warning: plan %s takes over in a failover, but does not have this commit; promote it, too", standbys)
 	if err != nil {
 		return orUnknown(err)
 	}
-	warn(env, preview.Warnings, nil)
+	env.warn(preview.Warnings)
 	v.Commit, v.Commits, v.Objects = to.Commit, preview.Added, differenceOf(preview.Commit, preview.Verification)
 	if !o.approve {
 		return nil
@@ -180,10 +178,8 @@ func (o *promoteOptions) next(v *promotionView, namespace string) string {
 	return "Nothing was changed. To promote: " + command
 }
 
-func (v *promotionView) write(w io.Writer, format outputFormat) error {
-	if format.structured() {
-		return format.write(w, v)
-	}
+// WriteText writes the output for people.
+func (v *promotionView) WriteText(w io.Writer) error {
 	const mostCandidates, mostCommits = 10, 50
 	var b strings.Builder
 	if len(v.Candidates) > 0 {
@@ -208,7 +204,7 @@ func (v *promotionView) write(w io.Writer, format outputFormat) error {
 	}
 	if v.Objects != nil {
 		b.WriteString("\n")
-		_ = v.Objects.write(&b, format) // a strings.Builder never fails
+		_ = v.Objects.WriteText(&b) // a strings.Builder never fails
 	}
 	_, err := io.WriteString(w, b.String())
 	return err

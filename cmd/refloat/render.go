@@ -42,7 +42,7 @@ Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repositor
 			if showSecrets && images.enabled {
 				return usageError("--show-secrets cannot be combined with --images")
 			}
-			return o.checkArgs(args)
+			return o.checkArgs(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.lenient = images.enabled
@@ -84,7 +84,7 @@ func (o *planOptions) render(ctx context.Context, env terminal, snapshot *source
 	if err != nil {
 		return nil, err
 	}
-	warn(env, snapshot.Warnings, nil) // print warnings before errors, because they can explain them
+	env.warn(snapshot.Warnings) // print warnings before errors, because they can explain them
 	cluster, err := o.cluster(ctx, env, snapshot, options)
 	if err != nil {
 		return nil, err
@@ -101,7 +101,7 @@ func (o *planOptions) render(ctx context.Context, env terminal, snapshot *source
 	if err != nil {
 		return nil, err
 	}
-	warn(env, manifests.Lines(rendered.Warnings), rendered.Skipped)
+	warnExpanded(env, rendered)
 	return &preview{Result: rendered, options: options, cluster: cluster.Objects, changes: changes}, nil
 }
 

@@ -23,7 +23,7 @@ import (
 )
 
 type reportOptions struct {
-	format     reportFormat
+	format     outputFormat
 	files      []string
 	dir, since string
 	selector   string
@@ -67,7 +67,8 @@ Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown
 		},
 	}
 	flags := cmd.Flags()
-	flags.VarP(&o.format, "output", "o", "output format: text, json, yaml, html, markdown or junit; of a trend text, json, yaml or html")
+	o.format.addFlagWith(flags, "output format: text, json, yaml, html, markdown or junit; of a trend text, json, yaml or html",
+		"html", "markdown", "junit")
 	flags.StringArrayVarP(&o.files, "filename", "f", nil, "read the report from this JSON file (repeatable with --trend)")
 	flags.StringVar(&o.dir, "report-dir", "", "also write the report in every format, and its attestation, to this directory")
 	flags.StringVarP(&o.selector, "selector", "l", "", "select plans by label instead of by name, e.g. region=eu")
@@ -98,7 +99,7 @@ func (o *reportOptions) check(cmd *cobra.Command, args []string) error {
 
 // bySelector checks what may go with --selector.
 func (o *reportOptions) bySelector(args []string) error {
-	if len(args)+len(o.files) > 0 || o.trend || o.all || o.since != "" || !slices.Contains([]reportFormat{"", "json", "yaml"}, o.format) {
+	if len(args)+len(o.files) > 0 || o.trend || o.all || o.since != "" || !slices.Contains([]outputFormat{"", "json", "yaml"}, o.format) {
 		return usageError("-l can be combined only with -o json or yaml, and with --report-dir for the other formats")
 	}
 	return nil
@@ -126,30 +127,6 @@ func (o *reportOptions) source(cmd *cobra.Command, args []string) error {
 		return usageError("give a plan name or --filename. List plans: refloat get plans")
 	case len(o.files) == 0 && len(args) != 1:
 		return usageError("%s needs exactly one argument: %s", cmd.CommandPath(), whichRunOrPlan)
-	}
-	return nil
-}
-
-// reportFormat is the value of -o of refloat report; empty for text. Files can also have the format "attestation".
-type reportFormat string
-
-// String implements pflag.Value.
-func (f *reportFormat) String() string { return string(*f) }
-
-// Type implements pflag.Value.
-func (f *reportFormat) Type() string { return "format" }
-
-// Set implements pflag.Value.
-func (f *reportFormat) Set(s string) error {
-	switch s {
-	case "text", "table":
-		*f = ""
-	case "json", "yaml", "html", "markdown", "junit":
-		*f = reportFormat(s)
-	case "md":
-		*f = "markdown"
-	default:
-		return usageError("unknown output format %q; use text, json, yaml, html, markdown or junit", s)
 	}
 	return nil
 }
@@ -183,11 +160,9 @@ func reportRun(ctx context.Context, env terminal, o *reportOptions, name string)
 		if err != nil {
 			return fmt.Errorf("write the report: %w", err)
 		}
-		for _, f := range files {
-			env.say("written: %s", f)
-		}
+		env.sayEach("written: %s", files)
 	}
-	return o.format.write(env.Out, r)
+	return printReport(env.Out, o.format, r)
 }
 
 func (o *reportOptions) load(ctx context.Context, env terminal, name string) (*report.Report, error) {
@@ -205,9 +180,9 @@ func (o *reportOptions) load(ctx context.Context, env terminal, name string) (*r
 	return loadReport(ctx, c, withResult(run))
 }
 
-// write writes a report in the format.
-func (f reportFormat) write(w io.Writer, r *report.Report) error {
-	switch f {
+// printReport writes a report in a format. Files can also have the format "attestation".
+func printReport(w io.Writer, format outputFormat, r *report.Report) error {
+	switch format {
 	case "html":
 		return html.Write(w, r)
 	case "markdown":
@@ -217,8 +192,6 @@ func (f reportFormat) write(w io.Writer, r *report.Report) error {
 	case "attestation": // only for files
 		_, err := w.Write(r.Attestation)
 		return err
-	case "yaml":
-		return outputFormat("yaml").write(w, r)
 	case "json":
 		raw, err := r.JSON()
 		if err != nil {
@@ -227,7 +200,7 @@ func (f reportFormat) write(w io.Writer, r *report.Report) error {
 		_, err = w.Write(raw)
 		return err
 	}
-	return r.WriteText(w)
+	return format.print(w, r)
 }
 
 // writeReport writes the report of a run in all formats.
@@ -247,7 +220,7 @@ func writeForms(r *report.Report, dir string) ([]string, error) {
 	var files []string
 	for _, f := range []struct {
 		extension string
-		format    reportFormat
+		format    outputFormat
 	}{
 		{".json", "json"},
 		{".txt", ""},
@@ -257,7 +230,7 @@ func writeForms(r *report.Report, dir string) ([]string, error) {
 		{".attestation.json", "attestation"},
 	} {
 		var b bytes.Buffer
-		if err := f.format.write(&b, r); err != nil {
+		if err := printReport(&b, f.format, r); err != nil {
 			return files, err
 		}
 		if b.Len() == 0 {
@@ -274,13 +247,5 @@ func writeForms(r *report.Report, dir string) ([]string, error) {
 
 // readReport reads the report in a file of --filename.
 func readReport(file string) (*report.Report, error) {
-	raw, err := readAtMost(file, report.MaxBytes)
-	if err != nil {
-		return nil, usageError("--filename: %w", err)
-	}
-	r, err := report.FromJSON(raw)
-	if err != nil {
-		return nil, usageError("--filename %s: %w", file, err)
-	}
-	return r, nil
+	return parseFile("--filename", file, report.MaxBytes, report.FromJSON)
 }

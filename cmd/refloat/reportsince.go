@@ -104,9 +104,9 @@ func (s *storedReports) addRow(stored point.Report) error {
 	return nil
 }
 
-func (s *storedReports) write(env terminal, format reportFormat) error {
+func (s *storedReports) write(env terminal, format outputFormat) error {
 	if format != "" {
-		return outputFormat(format).write(env.Out, s)
+		return format.write(env.Out, s)
 	}
 	if len(s.rows) == 0 {
 		return nil

@@ -22,13 +22,10 @@ func reportTrend(ctx context.Context, env terminal, o *reportOptions, plan strin
 	if err != nil {
 		return err
 	}
-	switch o.format {
-	case "html":
+	if o.format == "html" {
 		return html.WriteTrend(env.Out, trend)
-	case "json", "yaml":
-		return outputFormat(o.format).write(env.Out, trend)
 	}
-	return trend.WriteText(env.Out)
+	return o.format.print(env.Out, trend)
 }
 
 func (o *reportOptions) trendOf(ctx context.Context, env terminal, plan string) (*report.Trend, error) {

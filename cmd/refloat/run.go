@@ -155,11 +155,8 @@ func (o *runOptions) addFlags(flags *pflag.FlagSet) {
 	o.output.addFlag(flags)
 }
 
-func startRun(ctx context.Context, env terminal, op operationCommand, o *runOptions, planName string) (err error) {
-	if err := o.checkOverride(); err != nil {
-		return err
-	}
-	if o.point, err = o.pointFlags.selector(); err != nil {
+func startRun(ctx context.Context, env terminal, op operationCommand, o *runOptions, planName string) error {
+	if err := o.checkFlags(); err != nil {
 		return err
 	}
 	if err := o.checkCompromised(op); err != nil {

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -228,8 +227,7 @@ func sandboxTrouble(env terminal, s sandbox.Status) error {
 }
 
 func printSandbox(out io.Writer, s sandbox.Status) error {
-	w := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)
-	fmt.Fprintf(w, "CLUSTER\tCOMPONENT\tPID\tSTATE\tSINCE\tADDRESS\n")
+	table := [][]string{{"CLUSTER", "COMPONENT", "PID", "STATE", "SINCE", "ADDRESS"}}
 	rows := func(cluster, endpoint string, components []process.Status) {
 		for _, c := range components {
 			pid, state, since, address := "-", "stopped", "-", ""
@@ -239,14 +237,14 @@ func printSandbox(out io.Writer, s sandbox.Status) error {
 			if c.Name == "kube-apiserver" {
 				address = endpoint
 			}
-			fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\n", cluster, c.Name, pid, state, since, address)
+			table = append(table, []string{cluster, c.Name, pid, state, since, address})
 		}
 	}
 	rows("(management)", s.Endpoint, s.Components)
 	for _, c := range s.Clusters {
 		rows(c.Name, c.Endpoint, c.Components)
 	}
-	return w.Flush()
+	return writeTable(out, table)
 }
 
 func newSandboxDown(env terminal) *cobra.Command {

@@ -80,7 +80,7 @@ run, and about rate limits that run out.`,
 // readManifests warns about what the schedules use up or never reach in the repository of a plan. For a stored
 // plan, the simulation has repeated that from the last check.
 func (o *simulateOptions) readManifests(ctx context.Context, env terminal, in []simulation.Schedule, file string) error {
-	_, checked, err := (&lintOptions{file: file}).check(ctx, env)
+	_, checked, err := (&lintOptions{repositoryFlags: repositoryFlags{file: file}}).check(ctx, env)
 	if err != nil {
 		return err
 	}
@@ -189,7 +189,7 @@ func (o *simulateOptions) simulate(env terminal, in []simulation.Schedule, now t
 	if !o.output.structured() {
 		return result.WriteTable(env.Out, o.skipped)
 	}
-	warn(env, result.Warnings, nil) // the table includes them
+	env.warn(result.Warnings) // the table includes them
 	return o.output.write(env.Out, result.Listed(o.skipped))
 }
 

@@ -87,7 +87,7 @@ func showStatus(ctx context.Context, env terminal, c client.Reader, o statusOpti
 	if o.output.structured() {
 		return o.output.write(env.Out, all)
 	}
-	warn(env, all.Warnings, nil)
+	env.warn(all.Warnings)
 	if len(all.Clusters) == 0 {
 		env.say("no plans found in %s", where)
 		return nil

@@ -21,6 +21,16 @@ type terminal struct {
 // say writes a message for the user. Packages below cmd take it as their way to report progress.
 func (env terminal) say(format string, args ...any) { say(env.Err, format, args...) }
 
+// sayEach writes one message for each item.
+func (env terminal) sayEach(format string, items []string) {
+	for _, item := range items {
+		env.say(format, item)
+	}
+}
+
+// warn writes warnings.
+func (env terminal) warn(warnings []string) { env.sayEach("warning: %s", warnings) }
+
 // print writes a line of data.
 func (env terminal) print(format string, args ...any) { say(env.Out, format, args...) }
 

@@ -63,7 +63,7 @@ not everything could be checked.`,
   refloat try --path clusters/staging
   refloat try --lint-only --base origin/main
   helmfile template --include-crds | refloat try -`,
-		Args: func(_ *cobra.Command, args []string) error { return o.checkArgs(args) },
+		Args: o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return o.inWorkDir(cmd.Context(), env, func(ctx context.Context, r *tryCall) error { return r.try(ctx, args) })
 		},
@@ -72,7 +72,7 @@ not everything could be checked.`,
 	return cmd
 }
 
-func (o *tryOptions) checkArgs(args []string) error {
+func (o *tryOptions) checkArgs(_ *cobra.Command, args []string) error {
 	rendered := o.rendered != "" || slices.Equal(args, []string{"-"})
 	switch {
 	case len(args) > 1 || len(args) == 1 && o.rendered != "":
@@ -118,7 +118,7 @@ func (o *tryOptions) addRepositoryFlags(flags *pflag.FlagSet) {
 // tryCall connects one call of refloat try or refloat demo with its trial and its sandbox.
 type tryCall struct {
 	*tryOptions
-	env   terminal
+	terminal
 	trial try.Trial
 	// example is true if the tree is the built-in example, which needs nothing that the sandbox lacks.
 	example bool
@@ -141,7 +141,7 @@ func (o *tryOptions) inWorkDir(ctx context.Context, env terminal, do func(contex
 	if err != nil {
 		return badInput(err)
 	}
-	r := &tryCall{tryOptions: o, env: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: env.say}}
+	r := &tryCall{tryOptions: o, terminal: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: env.say}}
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = &exitError{code: exitUnknown, err: errors.New("interrupted")} // 1 would mean "no"
 	}
@@ -181,7 +181,7 @@ const maxInput = 10 << 20
 func (r *tryCall) open(args []string) (*worktree.Tree, error) {
 	if slices.Equal(args, []string{"-"}) {
 		r.rendered = filepath.Join(r.trial.Work, "stdin")
-		text, err := io.ReadAll(io.LimitReader(r.env.In, maxInput+1))
+		text, err := io.ReadAll(io.LimitReader(r.In, maxInput+1))
 		switch {
 		case err != nil:
 			return nil, fmt.Errorf("read standard input: %w", err)
@@ -216,7 +216,7 @@ func (r *tryCall) writeConfig() error {
 	if err := os.WriteFile(name, text, 0o644); err != nil {
 		return fmt.Errorf("write the configuration: %w", err)
 	}
-	r.env.print("Wrote %s with %s. Review it, and run refloat try to see the findings.", name, words.Count(len(config.Clusters), "cluster"))
+	r.print("Wrote %s with %s. Review it, and run refloat try to see the findings.", name, words.Count(len(config.Clusters), "cluster"))
 	return nil
 }
 
@@ -247,7 +247,7 @@ func (r *tryCall) prepare() (err error) {
 	r.lint.state.version = version
 	r.trial.Paths, r.trial.Values, r.trial.Namespace = r.lint.paths, r.values, cmp.Or(r.lint.state.namespace, "default")
 	r.trial.Sandbox = try.Sandbox{Containers: r.containers != nil, Egress: r.nodes.egress, Placeholders: len(r.lint.secrets) > 0}
-	r.trial.Options, err = r.lint.expandOptions(r.lint.secretIDs())
+	r.trial.Options, err = r.lint.expandOptions()
 	r.trial.Linter = linter.Linter{Release: r.lint.state.version, Now: time.Now(), ImageMirrors: r.nodes.mirrors}
 	return err
 }
@@ -267,14 +267,14 @@ func makeWritable(dir string) error {
 // finish writes the reports, prints the verdicts and returns the exit code.
 func (r *tryCall) finish() error {
 	if err := r.writeReports(); err != nil {
-		r.env.say("the reports could not be written: %v", err)
+		r.say("the reports could not be written: %v", err)
 	}
-	r.env.say("")
-	out := r.env.Out
+	r.say("")
+	out := r.Out
 	if r.output != "github" { // that format has commands of its own, and escapes their text
 		out = inert{out}
 	}
-	if err := r.print(out); err != nil {
+	if err := r.printVerdicts(out); err != nil {
 		return err
 	}
 	switch {
@@ -286,7 +286,7 @@ func (r *tryCall) finish() error {
 	return nil
 }
 
-func (r *tryCall) print(out io.Writer) error {
+func (r *tryCall) printVerdicts(out io.Writer) error {
 	if r.explain && r.output == "json" {
 		return ci.Explained(out, r.trial.Clusters, r.trial.Account)
 	}
@@ -308,7 +308,7 @@ func (r *tryCall) writeReports() error {
 		err = cmp.Or(err, writeWhole(filepath.Join(r.reportDir, name), content))
 	}
 	if err == nil {
-		r.env.say("reports: %s", r.reportDir)
+		r.say("reports: %s", r.reportDir)
 	}
 	return err
 }

@@ -33,7 +33,7 @@ func (r *tryCall) startEarly(ctx context.Context) (stop func()) {
 }
 
 func (r *tryCall) startSandbox(ctx context.Context) error {
-	o, err := sandboxOptions(r.env, workdir.Sandbox(r.trial.Work), r.version)
+	o, err := sandboxOptions(r.terminal, workdir.Sandbox(r.trial.Work), r.version)
 	if err != nil {
 		return err
 	}
@@ -75,8 +75,8 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	r.env.access = &access{kubeconfig: sandbox.Kubeconfig(dir)}
-	if r.client, _, err = r.env.connect(); err != nil {
+	r.access = &access{kubeconfig: sandbox.Kubeconfig(dir)}
+	if r.client, _, err = r.connect(); err != nil {
 		return "", err
 	}
 	for _, s := range secrets {
@@ -84,7 +84,7 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 			return "", explain(err, "write bootstrap Secret "+s.Name)
 		}
 	}
-	r.env.say("✔ %-10s %7s  Cluster API and Kubernetes %s", "Sandbox", text.Seconds(time.Since(began)), binaries.Version)
+	r.say("✔ %-10s %7s  Cluster API and Kubernetes %s", "Sandbox", text.Seconds(time.Since(began)), binaries.Version)
 	return binaries.Version, nil
 }
 
@@ -111,7 +111,7 @@ func (r *tryCall) Drill(ctx context.Context, plan *v1beta1.RecoveryPlan) (*repor
 	if err := r.client.Create(ctx, run); err != nil {
 		return nil, explain(err, "create the drill")
 	}
-	run, err := watchInSandbox(ctx, r.env, r.client, client.ObjectKeyFromObject(run))
+	run, err := watchInSandbox(ctx, r.terminal, r.client, client.ObjectKeyFromObject(run))
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +121,7 @@ func (r *tryCall) Drill(ctx context.Context, plan *v1beta1.RecoveryPlan) (*repor
 	}
 	if r.reportDir != "" {
 		if _, err := writeForms(l, r.reportDir); err != nil {
-			r.env.say("the report of the drill could not be written: %v", err)
+			r.say("the report of the drill could not be written: %v", err)
 		}
 	}
 	return l, nil

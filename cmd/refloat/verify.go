@@ -25,7 +25,7 @@ type verifyOptions struct {
 	thorough   bool
 	allowExtra bool
 	target     targetOptions
-	output     pageFormat
+	output     outputFormat
 	store      storeFlags
 
 	latest, baseline      bool
@@ -63,7 +63,7 @@ func (o *verifyOptions) checkArgs(cmd *cobra.Command, args []string) (err error)
 	if len(args) < c.minArgs || len(args) > c.maxArgs {
 		return usageError("give one of these: a plan name, --baseline, or --git DIR --path PATH. List plans: refloat get plans")
 	}
-	if o.output.outputFormat == "html" && !o.baseline {
+	if o.output == "html" && !o.baseline {
 		return usageError("-o html is only for --baseline")
 	}
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
@@ -117,7 +117,7 @@ func newVerifyCommand(env terminal) *cobra.Command {
 	flags.StringVar(&o.allowedFile, "allowed", "", "with --baseline, a YAML file with the allowed differences")
 	flags.BoolVar(&o.allowExtra, "allow-extra", false, "do not fail on objects that are not in Git")
 	flags.BoolVar(&o.thorough, "thorough", false, "also check each object with a server-side dry run")
-	flags.VarP(&o.output, "output", "o", "output format: text, json or yaml; with --baseline also html")
+	o.output.addFlagWith(flags, "output format: text, json or yaml; with --baseline also html", "html")
 	return cmd
 }
 
@@ -137,9 +137,7 @@ func (o *verifyOptions) comparePlan(ctx context.Context, env terminal, names []s
 		if err != nil {
 			return err
 		}
-		for _, note := range answer.Warnings {
-			env.say("note: %s", note)
-		}
+		env.sayEach("note: %s", answer.Warnings)
 		return o.printResult(env, answer.Verification)
 	}
 	points, err := o.store.of(env)
@@ -170,19 +168,14 @@ func progressPrinter(w io.Writer) func(engine.ApplyProgress) {
 
 // printResult prints the result and returns the exit code.
 func (o *verifyOptions) printResult(env terminal, v *report.Verification) error {
-	var err error
-	if o.output.structured() {
-		err = o.output.write(env.Out, verifiedOutput{Matches: v.Matches(), Verification: v})
-	} else {
-		err = printVerification(env.Out, v)
-	}
+	err := o.output.print(env.Out, verifiedOutput{Matches: v.Matches(), Verification: v})
 	if err == nil && (!v.Matches() || v.Extra > 0 && !o.allowExtra) {
 		return errFailed
 	}
 	return err
 }
 
-// verifiedOutput is the JSON and YAML output, with the same fields as the report.
+// verifiedOutput is the output of verify. As JSON and YAML, it has the same fields as the report.
 type verifiedOutput struct {
 	Matches bool `json:"matches"`
 	*report.Verification
@@ -214,7 +207,8 @@ func userCache() (string, error) {
 	return filepath.Join(dir, "refloat", "git"), nil
 }
 
-func printVerification(w io.Writer, v *report.Verification) error {
+// WriteText writes the output for people.
+func (v verifiedOutput) WriteText(w io.Writer) error {
 	var b bytes.Buffer
 	b.WriteString(v.Summary() + "\n")
 	for _, group := range []struct {

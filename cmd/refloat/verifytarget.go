@@ -10,7 +10,6 @@ import (
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -87,7 +86,7 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, env terminal, config *
 	if len(rendered.Objects) == 0 {
 		return nil, usageError("no Kubernetes objects found in %s", strings.Join(o.target.paths, ", "))
 	}
-	warn(env, manifests.Lines(rendered.Warnings), rendered.Skipped)
+	warnExpanded(env, rendered)
 	env.say("comparing with the cluster at %s", config.Host)
 	state := &engine.Rendered{
 		Commit:       snapshot.Commit,
