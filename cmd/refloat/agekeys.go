@@ -8,6 +8,7 @@ import (
 	agecrypt "filippo.io/age"
 	"github.com/spf13/pflag"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 )
 
@@ -23,8 +24,8 @@ func (f *recipientsFlag) read() ([]agecrypt.Recipient, error) {
 		return nil, usageError("--recipient age1… is required. To create a key: age-keygen")
 	}
 	var recipients []agecrypt.Recipient
-	for _, text := range slices.Compact(slices.Sorted(slices.Values(*f))) {
-		parsed, err := agecrypt.ParseRecipients(strings.NewReader(strings.TrimSpace(text)))
+	for _, key := range text.Distinct(*f) {
+		parsed, err := agecrypt.ParseRecipients(strings.NewReader(strings.TrimSpace(key)))
 		if err != nil { // it could quote a private key
 			return nil, usageError("a recipient is not a public age key (age1…)")
 		}
@@ -38,14 +39,14 @@ func readAgeKeys(file string) ([]agecrypt.Identity, error) {
 	if file == "" {
 		return nil, usageError("--identity is required: the file with the private age key (AGE-SECRET-KEY-1…)")
 	}
-	text, err := readSmall(file)
+	content, err := readSmall(file)
 	if err != nil {
 		return nil, usageError("--identity: %w", err)
 	}
-	if strings.HasPrefix(string(text), "age-encryption.org/") || strings.HasPrefix(string(text), "-----BEGIN AGE ENCRYPTED FILE-----") {
+	if strings.HasPrefix(string(content), "age-encryption.org/") || strings.HasPrefix(string(content), "-----BEGIN AGE ENCRYPTED FILE-----") {
 		return nil, usageError("--identity %s is protected by a passphrase. Decrypt it first: age --decrypt", file)
 	}
-	keys, err := sops.AgeIdentities(file, text)
+	keys, err := sops.AgeIdentities(file, content)
 	if err != nil {
 		return nil, usageError("--identity: %w", err)
 	}

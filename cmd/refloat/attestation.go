@@ -62,7 +62,7 @@ func openAttestation(ctx context.Context, file, keyFile string) (*report.Report,
 	}
 	payload, err := attestation.Open(ctx, envelope, key)
 	if errors.Is(err, attestation.ErrSignature) {
-		return nil, &exitError{code: exitFailed, err: err}
+		return nil, withCode(exitFailed, err)
 	}
 	if err != nil {
 		return nil, usageError("%w", err)

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -13,7 +12,6 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -42,16 +40,16 @@ Exit codes: 0 it can be rebuilt; 1 it cannot; 2 wrong usage; 3 unknown.`,
 		Args: oneArg("the name of a plan. List plans: refloat get plans"),
 		RunE: env.onNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
 			err := checkPlan(ctx, env, c, key, o)
-			var exit *exitError
-			if err != nil && !errors.As(err, &exit) {
-				return &exitError{code: exitUnknown, err: err} // 1 means that it cannot be rebuilt
+			if err != nil && !hasCode(err) {
+				return withCode(exitUnknown, err) // 1 means that it cannot be rebuilt
 			}
 			return err
 		}),
 	}
-	cmd.Flags().BoolVar(&o.now, "now", false, "check now and wait for the result")
-	durationVar(cmd.Flags(), &o.timeout, "timeout", 6*time.Minute, "with --now, how long to wait")
-	o.output.addFlag(cmd.Flags())
+	flags := cmd.Flags()
+	flags.BoolVar(&o.now, "now", false, "check now and wait for the result")
+	durationVar(flags, &o.timeout, "timeout", 6*time.Minute, "with --now, how long to wait")
+	o.output.addFlag(flags)
 	return cmd
 }
 
@@ -70,13 +68,7 @@ func checkPlan(ctx context.Context, env terminal, c client.WithWatch, key client
 	if err := o.output.print(env.Out, answer); err != nil {
 		return err
 	}
-	switch answer.Recoverable {
-	case metav1.ConditionTrue:
-		return nil
-	case metav1.ConditionFalse:
-		return errFailed
-	}
-	return errUnknown
+	return verdictOf(answer.Recoverable == metav1.ConditionFalse, answer.Recoverable != metav1.ConditionTrue)
 }
 
 // checkNow requests a check and waits for the result.
@@ -84,14 +76,11 @@ func checkNow(
 	ctx context.Context, c client.WithWatch, plan *v1beta1.RecoveryPlan, timeout time.Duration,
 ) (*v1beta1.RecoveryPlan, error) {
 	request := time.Now().UTC().Format(time.RFC3339Nano)
-	annotations := map[string]string{keys.AnnotationCheck: request}
-	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": annotations}})
-	if err != nil {
-		return nil, err
-	}
+	before := plan.DeepCopy()
+	metav1.SetMetaDataAnnotation(&plan.ObjectMeta, keys.AnnotationCheck, request)
 	waitCtx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	err = c.Patch(ctx, plan, client.RawPatch(types.MergePatchType, patch))
+	err := c.Patch(ctx, plan, client.MergeFrom(before))
 	if apierrors.IsForbidden(err) { // only administrators may change plans
 		if _, err = planrequest.Ask(waitCtx, c, plan, v1beta1.RequestCheck, planrequest.Options{}); err == nil {
 			return findPlan(ctx, c, plan.Namespace, plan.Name)

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"strings"
 	"time"
 
@@ -40,8 +39,7 @@ func approverCommand(env terminal, use, short, long string,
 			if err != nil {
 				return explain(err, use+" the run")
 			}
-			_, err = fmt.Fprintf(env.Out, "runapproval/%s created\n", created.Name)
-			return err
+			return env.result("runapproval/%s created", created.Name)
 		}),
 	}
 }
@@ -84,9 +82,10 @@ it is stopped: two active clusters destroy data.`,
 			}
 			return approval, err
 		})
-	cmd.Flags().StringVar(&reason, "reason", "", "reason, stored in the report")
-	cmd.Flags().StringVar(&confirmed, "confirm", "", "skip the prompt; must match the name of the cluster that the run deletes")
-	cmd.Flags().BoolVar(&unfenced, "unfenced", false, "continue a failover although the old cluster could not be stopped")
+	flags := cmd.Flags()
+	flags.StringVar(&reason, "reason", "", "reason, stored in the report")
+	flags.StringVar(&confirmed, "confirm", "", "skip the prompt; must match the name of the cluster that the run deletes")
+	flags.BoolVar(&unfenced, "unfenced", false, "continue a failover although the old cluster could not be stopped")
 	return cmd
 }
 
@@ -143,6 +142,5 @@ func cancel(ctx context.Context, env terminal, c client.Client, run *v1beta1.Rec
 	if err := c.Patch(ctx, run, client.MergeFrom(before)); err != nil {
 		return explain(err, "update the run")
 	}
-	_, err := fmt.Fprintf(env.Out, "recoveryrun/%s cancelled\n", run.Name)
-	return err
+	return env.result("recoveryrun/%s cancelled", run.Name)
 }

@@ -38,29 +38,22 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/controller/runmetrics"
 	"github.com/refloat-dev/refloat/recovery/queue"
-	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
 type controllerOptions struct {
+	controller.Options
+
 	sandboxDir  string
-	cacheDir    string
 	healthAddr  string
 	metricsAddr string
 	webhookAddr string
 	elect       bool
-	electIn     string
-	remote      bool
 	accountsIn  string
-	maxActive   int
-	role        shard.Role
 	approval    approvalOptions
 	store       storeOptions
 	ui          uiOptions
 	only        string // the namespace to reconcile; empty for all
 	verbose     bool
-	partial     bool
-	offline     bool
-	trusted     []string
 }
 
 func newControllerCommand(env terminal) *cobra.Command {
@@ -72,10 +65,10 @@ func newControllerCommand(env terminal) *cobra.Command {
 it to the plans and runs of one namespace.`,
 		Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if (o.partial || o.offline) && o.sandboxDir == "" {
+			if (o.Partial || o.Offline) && o.sandboxDir == "" {
 				return usageError("--sandbox-partial and --sandbox-offline require --sandbox-dir")
 			}
-			if err := checkRole(o.role); err != nil {
+			if err := checkRole(o.Role); err != nil {
 				return err
 			}
 			o.only = env.namespace
@@ -84,7 +77,7 @@ it to the plans and runs of one namespace.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.sandboxDir, "sandbox-dir", "", "run for the sandbox in this directory")
-	flags.StringVar(&o.cacheDir, "cache-dir", "", "cache of fetched commits and charts (default: the user's cache directory)")
+	flags.StringVar(&o.CacheDir, "cache-dir", "", "cache of fetched commits and charts (default: the user's cache directory)")
 	flags.StringVar(&o.healthAddr, "health-addr", "0", "address of /healthz and /readyz, 0 for none")
 	flags.StringVar(&o.metricsAddr, "metrics-addr", "0", "address of /metrics, served with TLS to users who may get it; 0 for none")
 	flags.StringVar(&o.webhookAddr, "webhook-addr", "", "address for the webhooks that Git servers send after a push; empty for none")
@@ -92,28 +85,27 @@ it to the plans and runs of one namespace.`,
 	flags.StringVar(&o.accountsIn, "act-as-accounts-in", "",
 		"namespace of the service accounts "+deploy.Planner+", "+deploy.Applier+", "+deploy.Destroyer+" and "+deploy.Scheduler+
 			" to impersonate (default: the user of the kubeconfig)")
-	flags.IntVar(&o.maxActive, "max-active-runs", 0, "maximum concurrent scheduled runs; 0 = unlimited. Manual runs are not limited")
-	addRole(flags, &o.role)
+	flags.IntVar(&o.MaxActive, "max-active-runs", 0, "maximum concurrent scheduled runs; 0 = unlimited. Manual runs are not limited")
+	addRole(flags, &o.Role)
 	o.approval.add(flags)
 	o.store.add(flags)
 	o.ui.add(flags)
-	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
+	flags.BoolVar(&o.AllowRemoteBases, "allow-remote-bases", false, "allow remote kustomize bases")
 	flags.BoolVarP(&o.verbose, "verbose", "v", false, "log more")
-	flags.BoolVar(&o.partial, "sandbox-partial", false,
+	flags.BoolVar(&o.Partial, "sandbox-partial", false,
 		"for refloat try: skip charts, sources and images that cannot be read, and give every run the drill profile")
-	flags.BoolVar(&o.offline, "sandbox-offline", false, "for refloat try: fetch no charts and other sources")
-	flags.StringArrayVar(&o.trusted, "sandbox-trusted", nil, "for refloat try: a source that may be read although there are bootstrap Secrets")
+	flags.BoolVar(&o.Offline, "sandbox-offline", false, "for refloat try: fetch no charts and other sources")
+	flags.StringArrayVar(&o.Trusted, "sandbox-trusted", nil, "for refloat try: a source that may be read although there are bootstrap Secrets")
 	_, _, _ = flags.MarkHidden("sandbox-partial"), flags.MarkHidden("sandbox-offline"), flags.MarkHidden("sandbox-trusted") // the flags exist
 	return cmd
 }
 
 func runController(ctx context.Context, env terminal, o *controllerOptions) error {
-	demand, err := o.approval.demand()
-	if err != nil {
+	var err error
+	if o.Demand, err = o.approval.demand(); err != nil {
 		return err
 	}
-	log, err := jsonlog.Setup(o.verbose)
-	if err != nil {
+	if o.Log, err = jsonlog.Setup(o.verbose); err != nil {
 		return err
 	}
 	own, err := o.config(env)
@@ -123,41 +115,37 @@ func runController(ctx context.Context, env terminal, o *controllerOptions) erro
 	if err := o.election(env); err != nil {
 		return err
 	}
-	points, err := o.store.open(ctx, log, o.sandboxDir)
-	if err != nil {
+	if o.Points, err = o.store.open(ctx, o.Log, o.sandboxDir); err != nil {
 		return err
 	}
 	wall := serverclock.New(clock.RealClock{})
 	own.Wrap(wall.Observe)
+	own.QPS = -1                  // priority and fairness of the API server limits the requests
 	own.DisableCompression = true // the API server is near, and gzip was a quarter of the cost of a long list
 	roles := rolesOf(own, o.accountsIn)
 	mgr, err := o.manager(roles)
 	if err != nil {
 		return err
 	}
-	cacheDir, err := o.cache()
-	if err != nil {
+	if o.CacheDir, err = o.cache(); err != nil {
 		return err
 	}
-	options := controller.Options{
-		CacheDir: cacheDir, Points: points, Retention: o.store.retention, Clock: wall, Log: log, AllowRemoteBases: o.remote,
-		MaxActive: o.maxActive, System: o.system(), Demand: demand,
-		Applier: roles.applier, Destroyer: roles.destroyer,
-		Partial: o.partial, Trusted: o.trusted, Offline: o.offline, Images: o.images(wall.Now),
-		Memory: workMemory(debug.SetMemoryLimit(-1)), Role: o.role, ShardLeasesIn: o.electIn,
-	}
-	if options.ShardLeases, err = client.New(own, client.Options{Mapper: mgr.GetRESTMapper()}); err != nil {
+	o.Retention, o.Clock, o.System = o.store.retention, wall, o.system()
+	o.Applier, o.Destroyer = roles.applier, roles.destroyer
+	o.Images = o.images(wall.Now)
+	o.Memory = workMemory(debug.SetMemoryLimit(-1))
+	if o.ShardLeases, err = client.New(own, client.Options{Mapper: mgr.GetRESTMapper()}); err != nil {
 		return fmt.Errorf("reach the management cluster at %s: %w", own.Host, err)
 	}
-	if err := errors.Join(controller.SetupWithManager(mgr, options), runmetrics.Caches(mgr)); err != nil {
+	if err := errors.Join(controller.SetupWithManager(mgr, o.Options), runmetrics.Caches(mgr)); err != nil {
 		return fmt.Errorf("set up the run controller: %w", err)
 	}
-	if !o.role.IsShard() {
-		if err := o.setUpForAllPlans(mgr, roles, options); err != nil {
+	if !o.Role.IsShard() {
+		if err := o.setUpForAllPlans(mgr, roles); err != nil {
 			return err
 		}
 	}
-	log.Info("starting", "version", release.Version(), "management", own.Host)
+	o.Log.Info("starting", "version", release.Version(), "management", own.Host)
 	if err := mgr.Start(ctx); err != nil && !errors.Is(err, context.Canceled) {
 		return fmt.Errorf("run the controller: %w", err)
 	}
@@ -165,27 +153,26 @@ func runController(ctx context.Context, env terminal, o *controllerOptions) erro
 }
 
 // setUpForAllPlans adds the controllers that no shard has.
-func (o *controllerOptions) setUpForAllPlans(mgr ctrl.Manager, roles roles, options controller.Options) error {
-	own, wall := roles.own, options.Clock
-	if err := controller.SetupHeartbeat(mgr, options); err != nil {
+func (o *controllerOptions) setUpForAllPlans(mgr ctrl.Manager, roles roles) error {
+	if err := controller.SetupHeartbeat(mgr, o.Options); err != nil {
 		return fmt.Errorf("set up the heartbeat: %w", err)
 	}
-	if err := setUpSchedules(mgr, roles, o.system(), o.maxActive, wall); err != nil {
+	if err := o.setUpSchedules(mgr, roles); err != nil {
 		return fmt.Errorf("set up the schedule controller: %w", err)
 	}
-	if err := setUpFailover(mgr, roles, o.system(), wall); err != nil {
+	if err := o.setUpFailover(mgr, roles); err != nil {
 		return fmt.Errorf("set up the failover controller: %w", err)
 	}
 	if o.webhookAddr != "" {
-		webhook := &periodic.Webhook{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall}
+		webhook := &periodic.Webhook{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: o.Clock}
 		if err := mgr.Add(webhook.Server(o.webhookAddr)); err != nil {
 			return fmt.Errorf("set up the webhook for Git servers: %w", err)
 		}
 	}
-	if err := o.ui.setUp(mgr, own, o.only); err != nil {
+	if err := o.ui.setUp(mgr, roles.own, o.only); err != nil {
 		return fmt.Errorf("set up the web page: %w", err)
 	}
-	if err := errors.Join(notifiers.SetupWithManager(mgr, wall), mgr.Add(runmetrics.New(mgr.GetCache()))); err != nil {
+	if err := errors.Join(notifiers.SetupWithManager(mgr, o.Clock), mgr.Add(runmetrics.New(mgr.GetCache()))); err != nil {
 		return fmt.Errorf("set up notifications: %w", err)
 	}
 	return nil
@@ -193,7 +180,7 @@ func (o *controllerOptions) setUpForAllPlans(mgr ctrl.Manager, roles roles, opti
 
 // images returns how images are checked. refloat try reports the pulls of its nodes instead.
 func (o *controllerOptions) images(now func() time.Time) check.ImageOptions {
-	if o.partial || o.offline {
+	if o.Partial || o.Offline {
 		return check.ImageOptions{}
 	}
 	return check.ImageOptions{Registries: images.NewRegistries(now), Offline: assets.Offline(), Simulated: o.sandboxDir != ""}
@@ -210,22 +197,13 @@ func (o *controllerOptions) system() string {
 
 func (o *controllerOptions) config(env terminal) (*rest.Config, error) {
 	if o.sandboxDir == "" {
-		config, err := env.config()
-		if err == nil {
-			config.QPS = -1 // priority and fairness of the API server limits the requests
-		}
-		return config, err
+		return env.config()
 	}
 	o.accountsIn = deploy.Namespace
-	return sandboxAccess(sandbox.ControllerKubeconfig(o.sandboxDir))
-}
-
-func sandboxAccess(path string) (*rest.Config, error) {
-	config, err := clientcmd.BuildConfigFromFlags("", path)
+	config, err := clientcmd.BuildConfigFromFlags("", sandbox.ControllerKubeconfig(o.sandboxDir))
 	if err != nil {
 		return nil, usageError("read the kubeconfig of the sandbox: %w", err)
 	}
-	config.QPS = -1
 	return config, nil
 }
 
@@ -235,28 +213,28 @@ const ownNamespace = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 // election sets the namespace for the Lease of the leader election: that of the accounts, of the pod or
 // of the context. Without the Lease, two controllers would take over each other's runs.
 func (o *controllerOptions) election(env terminal) error {
-	o.elect, o.electIn = o.elect && o.sandboxDir == "", o.accountsIn
-	if o.role.IsShard() && !o.elect {
+	o.elect, o.ShardLeasesIn = o.elect && o.sandboxDir == "", o.accountsIn
+	if o.Role.IsShard() && !o.elect {
 		return usageError("--shard needs leader election, because its Lease shows that the shard has a controller")
 	}
-	if o.electIn != "" {
+	if o.ShardLeasesIn != "" {
 		return nil
 	}
 	if own, err := os.ReadFile(ownNamespace); err == nil {
-		o.electIn = strings.TrimSpace(string(own))
+		o.ShardLeasesIn = strings.TrimSpace(string(own))
 		return nil
 	}
 	namespace, _, err := env.loader().Namespace()
 	if err != nil {
 		return usageError("read kubeconfig: %w", err)
 	}
-	o.electIn = namespace
+	o.ShardLeasesIn = namespace
 	return nil
 }
 
 func (o *controllerOptions) cache() (string, error) {
-	if o.cacheDir != "" {
-		return o.cacheDir, nil
+	if o.CacheDir != "" {
+		return o.CacheDir, nil
 	}
 	if o.sandboxDir != "" {
 		return sandbox.ControllerCache(o.sandboxDir), nil
@@ -276,13 +254,13 @@ func (o *controllerOptions) manager(access roles) (ctrl.Manager, error) {
 	mgr, err := ctrl.NewManager(access.planner, ctrl.Options{
 		Scheme:                        scheme,
 		Cache:                         caches,
-		NewClient:                     o.role.NewClient,
+		NewClient:                     o.Role.NewClient,
 		Metrics:                       metricsFor(o.metricsAddr, access.own),
 		HealthProbeBindAddress:        o.healthAddr,
 		LeaderElection:                o.elect,
 		LeaderElectionConfig:          access.own,
-		LeaderElectionID:              o.role.Lease(),
-		LeaderElectionNamespace:       o.electIn,
+		LeaderElectionID:              o.Role.Lease(),
+		LeaderElectionNamespace:       o.ShardLeasesIn,
 		LeaderElectionReleaseOnCancel: true,
 		// This is how often the Lease is renewed and checked. It costs as much as the heartbeats of
 		// twenty nodes, and lets another controller continue a run within two seconds after the
@@ -327,6 +305,6 @@ func (o *controllerOptions) caches(config *rest.Config) (cache.Options, error) {
 		options.DefaultNamespaces = map[string]cache.Config{o.only: {}}
 	}
 	var err error
-	options.ByObject, err = o.role.Cached(config)
+	options.ByObject, err = o.Role.Cached(config)
 	return options, err
 }

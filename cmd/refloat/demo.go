@@ -70,9 +70,10 @@ end; 5 the drill missed its objective.`,
 			})
 		},
 	}
-	o.addRepositoryFlags(cmd.Flags())
-	o.lint.state.addOutsideGit(cmd.Flags())
-	cmd.Flags().BoolVar(&keep, "web", false, "at the end, serve a web page and keep the sandbox until Ctrl-C")
+	flags := cmd.Flags()
+	o.addRepositoryFlags(flags)
+	o.lint.state.addOutsideGit(flags)
+	flags.BoolVar(&keep, "web", false, "at the end, serve a web page and keep the sandbox until Ctrl-C")
 	return cmd
 }
 
@@ -119,7 +120,7 @@ func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) err
 	if err := request.CreatePlan(ctx, c, plan); err != nil {
 		return explain(err, "create the plan")
 	}
-	box := &demoSandbox{dir: workdir.Sandbox(r.trial.Work), trial: &r.trial}
+	box := &demoSandbox{dir: workdir.Sandbox(r.trial.Work), Trial: &r.trial}
 	screen := &demoScreen{terminal: r.terminal, client: c}
 	results, failure := (&demo.Demo{Client: c, Plan: plan, Sandbox: box, Screen: screen, Clock: clock.RealClock{}}).Run(ctx)
 	screen.clear()
@@ -178,16 +179,14 @@ func (r *tryCall) showResults(ctx context.Context, c client.Client, cluster *try
 
 // demoSandbox implements demo.Sandbox.
 type demoSandbox struct {
-	dir   string
-	trial *try.Trial
+	*try.Trial
+	dir string
 }
 
 func (s *demoSandbox) Break(ctx context.Context, cluster string) error {
 	_, err := sandbox.Break(ctx, s.dir, cluster, sandbox.APIServerFault)
 	return err
 }
-
-func (s *demoSandbox) Push(broken bool) (string, error) { return s.trial.Push(broken) }
 
 // demoScreen implements demo.Screen.
 type demoScreen struct {

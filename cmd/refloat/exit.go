@@ -17,12 +17,12 @@ const (
 
 // These errors only set the exit code, for a command that has already printed its result.
 var (
-	errFailed       error = &exitError{code: exitFailed}
-	errUnknown      error = &exitError{code: exitUnknown}
-	errStillRunning error = &exitError{code: exitStillRunning}
+	errFailed       = withCode(exitFailed, nil)
+	errUnknown      = withCode(exitUnknown, nil)
+	errStillRunning = withCode(exitStillRunning, nil)
 )
 
-// exitError is an error with an exit code. If err is nil, nothing more is printed.
+// exitError is an error with an exit code.
 type exitError struct {
 	code int
 	err  error
@@ -37,18 +37,38 @@ func (e *exitError) Error() string {
 
 func (e *exitError) Unwrap() error { return e.err }
 
+// withCode gives an error an exit code. If err is nil, nothing more is printed.
+func withCode(code int, err error) error { return &exitError{code: code, err: err} }
+
+// hasCode reports whether an error has been given an exit code.
+func hasCode(err error) bool {
+	_, ok := errors.AsType[*exitError](err)
+	return ok
+}
+
+// verdictOf returns the exit code of a command that has printed its answer. A failure outweighs what is unknown.
+func verdictOf(failed, unknown bool) error {
+	switch {
+	case failed:
+		return errFailed
+	case unknown:
+		return errUnknown
+	}
+	return nil
+}
+
 // usageError returns an error that is caused by the input of the user.
 func usageError(format string, args ...any) error {
-	return &exitError{code: exitUsage, err: fmt.Errorf(format, args...)}
+	return withCode(exitUsage, fmt.Errorf(format, args...))
 }
 
 // orUnknown gives an error without an exit code the code for an unknown result. It is for commands
 // that answer a question, where exitFailed would mean no.
 func orUnknown(err error) error {
-	if _, ok := errors.AsType[*exitError](err); ok || err == nil {
+	if err == nil || hasCode(err) {
 		return err
 	}
-	return &exitError{code: exitUnknown, err: fmt.Errorf("unknown: %w", err)}
+	return withCode(exitUnknown, fmt.Errorf("unknown: %w", err))
 }
 
 // exitCode returns the exit code for the error of a command.

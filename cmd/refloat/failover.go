@@ -57,10 +57,11 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 	}
 	o.addFailoverFlags(cmd)
 	o.pointFlags.add(cmd)
-	o.addTo(cmd.Flags())
-	o.addSelector(cmd.Flags())
-	cmd.Flags().BoolVar(&o.graceful, "graceful", false, "the active cluster works: drain it first, and do not lose data")
-	cmd.Flags().BoolVar(&o.ungraceful, "ungraceful", false, "take over even if the old cluster answers; do not drain it")
+	flags := cmd.Flags()
+	o.addTo(flags)
+	o.addSelector(flags)
+	flags.BoolVar(&o.graceful, "graceful", false, "the active cluster works: drain it first, and do not lose data")
+	flags.BoolVar(&o.ungraceful, "ungraceful", false, "take over even if the old cluster answers; do not drain it")
 	cmd.AddCommand(newFailbackCommand(env))
 	cmd.SetFlagErrorFunc(planLikeSubcommand)
 	return cmd
@@ -111,9 +112,10 @@ func (o *failoverOptions) expectedState() v1beta1.ExpectedState {
 }
 
 func (o *failoverOptions) addFailoverFlags(cmd *cobra.Command) {
-	o.addFlags(cmd.Flags())
-	o.addOverrides(cmd.Flags())
-	cmd.Flags().StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the name of the active cluster")
+	flags := cmd.Flags()
+	o.addFlags(flags)
+	o.addOverrides(flags)
+	flags.StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the name of the active cluster")
 }
 
 func startFailover(ctx context.Context, env terminal, op operationCommand, o *failoverOptions, name string) error {
@@ -179,7 +181,7 @@ func (o *failoverOptions) prepare(
 		s.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to.Name}}
 		s.Expect.State = o.expectedState()
 	}
-	return &statement, op, o.requireExplicitState(ctx, c, from, o.expectedState())
+	return &statement, op, o.requireExplicitState(ctx, c, from)
 }
 
 func (o *runOptions) addTo(flags *pflag.FlagSet) {
@@ -208,10 +210,8 @@ func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1beta1
 
 // requireExplicitState asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API.
 // Errors are ignored, because a failover must also work when this cannot be checked.
-func (o *failoverOptions) requireExplicitState(
-	ctx context.Context, c client.Reader, from *v1beta1.RecoveryPlan, state v1beta1.ExpectedState,
-) error {
-	if state == v1beta1.ExpectAlive || o.ungraceful || from.Spec.Cluster.ManagementClusterSecretRef != nil {
+func (o *failoverOptions) requireExplicitState(ctx context.Context, c client.Reader, from *v1beta1.RecoveryPlan) error {
+	if o.graceful || o.ungraceful || from.Spec.Cluster.ManagementClusterSecretRef != nil {
 		return nil
 	}
 	cluster := &clusterv1.Cluster{}

@@ -40,7 +40,7 @@ func TestMeant(t *testing.T) {
 			}
 			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(test.world...).Build()
 			o := &failoverOptions{ungraceful: test.ungraceful}
-			err := o.requireExplicitState(t.Context(), c, plan, o.expectedState())
+			err := o.requireExplicitState(t.Context(), c, plan)
 			if (err == nil) != (test.says == "") || err != nil && !strings.Contains(err.Error(), test.says) {
 				t.Errorf("%v, want %q", err, test.says)
 			}

@@ -143,8 +143,7 @@ const tryAgain = 2 * time.Second
 
 // isTransient reports whether the same request can succeed later.
 func isTransient(err error) bool {
-	var usage *exitError
-	return !errors.As(err, &usage) && !errors.Is(err, errDeleted) && !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err)
+	return !hasCode(err) && !errors.Is(err, errDeleted) && !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err)
 }
 
 // watchOnce shows the run until it has finished, and then returns it, or until the watch ends.
@@ -255,7 +254,7 @@ func outcome(run *v1beta1.RecoveryRun) error {
 	case !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionSucceeded):
 		return errFailed
 	case meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionObjectiveMet):
-		return &exitError{code: exitObjectiveMissed}
+		return withCode(exitObjectiveMissed, nil)
 	default:
 		return nil
 	}

@@ -168,10 +168,8 @@ func reportSelected(ctx context.Context, env terminal, o *reportOptions) error {
 		case run == nil:
 			env.say("plan %s has no run", plans[i].Name)
 		case run.Status.FinishedAt == nil:
-			return &exitError{
-				code: exitStillRunning,
-				err:  fmt.Errorf("run %s has not finished. Wait for it: refloat run watch %[1]s -n %s", run.Name, namespace),
-			}
+			return withCode(exitStillRunning,
+				fmt.Errorf("run %s has not finished. Wait for it: refloat run watch %[1]s -n %s", run.Name, namespace))
 		default:
 			runs = append(runs, run)
 		}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"time"
 
@@ -77,15 +76,11 @@ func (o *holdOptions) hold(ctx context.Context, env terminal, c client.Client, n
 	if o.length > 0 {
 		hold.Spec.Until = &metav1.Time{Time: time.Now().Add(o.length)}
 	}
+	effect := what + " is protected"
 	if o.automatic {
 		hold.Spec.Runs = v1beta1.HoldAutomatic
-		return createHold(ctx, env, c, hold, "schedules and failover policies start no runs for "+what)
+		effect = "schedules and failover policies start no runs for " + what
 	}
-	return createHold(ctx, env, c, hold, what+" is protected")
-}
-
-// createHold creates a hold and tells the user its effect.
-func createHold(ctx context.Context, env terminal, c client.Client, hold *v1beta1.Hold, effect string) error {
 	if err := request.Hold(ctx, c, hold); err != nil {
 		return explain(err, "create the hold")
 	}
@@ -94,6 +89,5 @@ func createHold(ctx context.Context, env terminal, c client.Client, hold *v1beta
 		until = localTime(hold.Spec.Until.Time)
 	}
 	env.say("%s until %s", effect, until)
-	_, err := fmt.Fprintf(env.Out, "hold/%s created\n", hold.Name)
-	return err
+	return env.result("hold/%s created", hold.Name)
 }

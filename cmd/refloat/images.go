@@ -49,7 +49,8 @@ func (f *imageFlags) show(ctx context.Context, env terminal, o *planOptions, ren
 		return err
 	}
 	view.Commit = commit
-	return cmp.Or(o.output.print(env.Out, view), view.exit())
+	exit := verdictOf(view.count(images.Status.Failed) > 0, view.count(unchecked) > 0 || view.Unread > 0)
+	return cmp.Or(o.output.print(env.Out, view), exit)
 }
 
 // unchecked reports whether the command cannot tell if an image can be pulled.
@@ -112,16 +113,6 @@ func (v imagesView) count(has func(images.Status) bool) (n int) {
 		}
 	}
 	return n
-}
-
-func (v imagesView) exit() error {
-	switch {
-	case v.count(images.Status.Failed) > 0:
-		return errFailed
-	case v.count(unchecked) > 0 || v.Unread > 0:
-		return errUnknown
-	}
-	return nil
 }
 
 // WriteText writes the output for people.

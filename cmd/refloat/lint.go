@@ -143,10 +143,8 @@ func (o *lintOptions) run(ctx context.Context, env terminal) error {
 	case checked.Report.Worst(lint.Severity(o.failOn)):
 		return errFailed
 	case checked.Report.Unchecked() != "":
-		return &exitError{
-			code: exitUnknown,
-			err:  fmt.Errorf("exit code %d, because %s; see the not-checked findings", exitUnknown, checked.Report.Unchecked()),
-		}
+		return withCode(exitUnknown,
+			fmt.Errorf("exit code %d, because %s; see the not-checked findings", exitUnknown, checked.Report.Unchecked()))
 	}
 	return nil
 }

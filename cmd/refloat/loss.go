@@ -43,8 +43,7 @@ func showLoss(ctx context.Context, env terminal, c client.Client, namespace, pla
 		if output.structured() {
 			return output.write(env.Out, lossOutput{Plan: plan, Clean: true})
 		}
-		_, err := fmt.Fprintln(env.Out, err)
-		return err
+		return env.result("%v", err)
 	}
 	if err != nil {
 		return err

@@ -2,12 +2,12 @@ package main
 
 import (
 	"errors"
-	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // addOverrides adds the flag that ignores protections of a cluster.
@@ -22,8 +22,7 @@ func (o *runOptions) addOverrides(flags *pflag.FlagSet) {
 			}
 			o.overrides = append(o.overrides, override)
 		}
-		slices.Sort(o.overrides) // so that a second command recognizes the run
-		o.overrides = slices.Compact(o.overrides)
+		o.overrides = text.Distinct(o.overrides) // sorted, so that a second command recognizes the run
 		return nil
 	})
 }

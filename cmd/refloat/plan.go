@@ -27,6 +27,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/order/text"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi/template"
+	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
 // repositoryFlags say what lint, plan and render read.
@@ -136,13 +137,8 @@ func (o *repositoryFlags) open(ctx context.Context, env terminal, args []string)
 	if err != nil {
 		return nil, nil, err
 	}
-	o.state.planned(plan.Spec.ArgoCD)
 	o.plan, o.spec = plan, plan.Spec
-	paths := make([]string, len(plan.Spec.State))
-	o.state.byPath = map[string]v1beta1.StatePath{}
-	for i, s := range plan.Spec.State {
-		paths[i], o.state.byPath[s.Path] = s.Path, s
-	}
+	o.state.planned = engine.RequestFor(plan.Spec, "", "", "", engine.Access{})
 	src := plan.Spec.Source
 	if src.AwaitsPromotion() {
 		return nil, nil, usageError("plan %s has no promoted commit. Promote one: refloat cluster promote %[1]s", plan.Name)
@@ -163,7 +159,7 @@ func (o *repositoryFlags) open(ctx context.Context, env terminal, args []string)
 		snapshot.Warnings = append(snapshot.Warnings,
 			fmt.Sprintf("signatures are not checked, because the keys are in Secret %s of the cluster", src.Verify.SecretRef.Name))
 	}
-	return snapshot, paths, unread(err, src.URL)
+	return snapshot, o.state.planned.StatePaths, unread(err, src.URL)
 }
 
 // secretOf returns the name of the first Secret that a source needs; empty if it needs none.
@@ -383,7 +379,7 @@ func badInput(err error) error {
 	if err == nil || errors.Is(err, context.Canceled) {
 		return err
 	}
-	return &exitError{code: exitUsage, err: err}
+	return withCode(exitUsage, err)
 }
 
 // warnExpanded prints the warnings of a rendering, and the charts that were skipped and may contain missing definitions.

@@ -23,9 +23,9 @@ func (o *planOptions) drilled(
 		}
 	}
 	if o.plan != nil && (!o.drill || request.Drill != nil) {
-		asked := engine.RequestFor(o.plan.Spec, "", "", "", engine.Access{})
+		asked := o.state.planned
 		request.Data, request.DrillSecrets = asked.Data, asked.DrillSecrets
-		request.NameInGit, request.PlannedName = asked.NameInGit, o.plan.Spec.Cluster.Name
+		request.NameInGit, request.PlannedName = asked.NameInGit, asked.PlannedName
 	}
 	plan, changes, err := engine.WithData(state, request, cluster)
 	switch {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -13,14 +12,14 @@ import (
 
 // setUpFailover adds the failover controller. It reads clusters as the planner, and creates runs as
 // the scheduler.
-func setUpFailover(mgr ctrl.Manager, access roles, system string, wall clock.WithTicker) error {
+func (o *controllerOptions) setUpFailover(mgr ctrl.Manager, access roles) error {
 	clusters, err := recoverycontroller.NewClusters(mgr, recoverycontroller.Options{Applier: access.applier, Destroyer: access.destroyer})
 	if err != nil {
 		return err
 	}
 	finder := &management.Finder{Here: clusters, Reader: mgr.GetAPIReader()}
 	return controller.SetupWithManager(mgr, controller.Options{
-		Access: access.scheduler, Clusters: clusters.Workloads(), Clock: wall, System: system,
+		Access: access.scheduler, Clusters: clusters.Workloads(), Clock: o.Clock, System: o.System,
 		Elsewhere: func(plan *v1beta1.RecoveryPlan) probe.Clusters { return finder.Watch(management.PlaceOf(plan)) },
 	})
 }

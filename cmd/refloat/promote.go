@@ -67,10 +67,11 @@ Exit codes: 0 the commit can be or was promoted, or the plan already has it; 1 r
 			return o.run(cmd.Context(), env, args[0])
 		},
 	}
-	cmd.Flags().StringVar(&o.commit, "commit", "", "full hash of the commit to promote (default: the newest that qualifies)")
-	cmd.Flags().BoolVar(&o.approve, "approve", false, "write --commit to the plan")
-	cmd.Flags().BoolVar(&o.rollback, "rollback", false, "accept a commit that does not contain the plan's current one")
-	o.output.addFlag(cmd.Flags())
+	flags := cmd.Flags()
+	flags.StringVar(&o.commit, "commit", "", "full hash of the commit to promote (default: the newest that qualifies)")
+	flags.BoolVar(&o.approve, "approve", false, "write --commit to the plan")
+	flags.BoolVar(&o.rollback, "rollback", false, "accept a commit that does not contain the plan's current one")
+	o.output.addFlag(flags)
 	return cmd
 }
 

@@ -289,7 +289,7 @@ func wake(ctx context.Context, env terminal, c client.WithWatch, plan *v1beta1.R
 // notCreated explains an error from the creation of a run.
 func notCreated(err error) error {
 	if _, ok := errors.AsType[*request.UnansweredError](err); ok {
-		return &exitError{code: exitStillRunning, err: err}
+		return withCode(exitStillRunning, err)
 	}
 	return explain(err, "create the run")
 }
@@ -309,8 +309,7 @@ func (o *runOptions) followOrPrint(ctx context.Context, env terminal, c client.W
 		run.SetGroupVersionKind(v1beta1.GroupVersion.WithKind("RecoveryRun"))
 		return o.output.write(env.Out, run)
 	}
-	_, err := fmt.Fprintf(env.Out, "recoveryrun/%s %s\n", run.Name, state)
-	return err
+	return env.result("recoveryrun/%s %s", run.Name, state)
 }
 
 // findPlan returns the named plan.

@@ -59,7 +59,7 @@ func drillAll(ctx context.Context, env terminal, c client.WithWatch, plans []*v1
 	if worst == exitDone {
 		return nil
 	}
-	return &exitError{code: worst}
+	return withCode(worst, nil)
 }
 
 func drillResult(code int, detached bool) string {

@@ -107,11 +107,12 @@ and kwok. If that fails, or with REFLOAT_OFFLINE=1, it builds them, which takes 
 			return o.run(cmd.Context(), env, dir)
 		},
 	}
-	o.dir.addFlag(cmd.Flags())
-	o.with.addFlag(cmd.Flags())
-	o.nodes.addFlags(cmd.Flags())
-	versionVar(cmd.Flags(), &o.version, assets.KubernetesVersion)
-	cmd.Flags().BoolVar(&o.audit, "audit", false, "keep an audit log of every API server; stays on until --audit=false")
+	flags := cmd.Flags()
+	o.dir.addFlag(flags)
+	o.with.addFlag(flags)
+	o.nodes.addFlags(flags)
+	versionVar(flags, &o.version, assets.KubernetesVersion)
+	flags.BoolVar(&o.audit, "audit", false, "keep an audit log of every API server; stays on until --audit=false")
 	return cmd
 }
 
@@ -162,8 +163,7 @@ func (o *sandboxUpOptions) run(ctx context.Context, env terminal, dir string) er
 		return err
 	}
 	env.say("the sandbox is up after %s, for clusters with Kubernetes %s; to use it:", text.Seconds(time.Since(began)), binaries.Version)
-	_, err = fmt.Fprintf(env.Out, "export KUBECONFIG=%s\n", sandbox.Kubeconfig(dir))
-	return err
+	return env.result("export KUBECONFIG=%s", sandbox.Kubeconfig(dir))
 }
 
 // showStep prints the result and the duration of a step.
@@ -266,7 +266,7 @@ removes all files.`,
 				return fmt.Errorf("sandbox down: %w", err)
 			}
 			if errors.Is(absent, fs.ErrNotExist) && !purge {
-				return &exitError{code: exitFailed, err: fmt.Errorf("%w in %s", sandbox.ErrNone, path)}
+				return withCode(exitFailed, fmt.Errorf("%w in %s", sandbox.ErrNone, path))
 			}
 			if purge {
 				env.say("the sandbox in %s is removed", path)
@@ -299,13 +299,13 @@ func newSandboxAssets(env terminal) *cobra.Command {
 			}
 			paths := slices.Concat([]string{b.Kubernetes, b.ClusterAPICore, b.Kwok},
 				slices.Sorted(maps.Values(b.Components)), slices.Sorted(maps.Values(b.Providers)), slices.Compact(slices.Sorted(maps.Values(b.Node))))
-			_, err = fmt.Fprintln(env.Out, strings.TrimSpace(strings.Join(paths, "\n")))
-			return err
+			return env.result("%v", strings.TrimSpace(strings.Join(paths, "\n")))
 		},
 	}
-	with.addFlag(cmd.Flags())
-	nodes.addRuntimeFlag(cmd.Flags())
-	versionVar(cmd.Flags(), &version, assets.KubernetesVersion)
+	flags := cmd.Flags()
+	with.addFlag(flags)
+	nodes.addRuntimeFlag(flags)
+	versionVar(flags, &version, assets.KubernetesVersion)
 	return cmd
 }
 

@@ -61,10 +61,11 @@ clusters keep running. Use it to try 'refloat management restore'.`,
 			return nil
 		},
 	}
-	dir.addFlag(cmd.Flags())
-	cmd.Flags().StringVar((*string)(&fault), "fault", string(sandbox.APIServerFault), "api-server, network or node")
-	cmd.Flags().BoolVar(&undo, "undo", false, "end all faults of the cluster")
-	cmd.Flags().BoolVar(&management, "management", false, "delete the management cluster, and keep the other clusters running")
+	flags := cmd.Flags()
+	dir.addFlag(flags)
+	flags.StringVar((*string)(&fault), "fault", string(sandbox.APIServerFault), "api-server, network or node")
+	flags.BoolVar(&undo, "undo", false, "end all faults of the cluster")
+	flags.BoolVar(&management, "management", false, "delete the management cluster, and keep the other clusters running")
 	return cmd
 }
 

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	recoverycontroller "github.com/refloat-dev/refloat/recovery/controller"
@@ -10,7 +9,7 @@ import (
 )
 
 // setUpSchedules adds the schedule controller, with functions that check clusters for it.
-func setUpSchedules(mgr ctrl.Manager, access roles, system string, maxActive int, wall clock.WithTicker) error {
+func (o *controllerOptions) setUpSchedules(mgr ctrl.Manager, access roles) error {
 	options := recoverycontroller.Options{Applier: access.applier, Destroyer: access.destroyer}
 	inUse, err := recoverycontroller.NewInUse(mgr, options)
 	if err != nil {
@@ -22,6 +21,6 @@ func setUpSchedules(mgr ctrl.Manager, access roles, system string, maxActive int
 	}
 	return controller.SetupWithManager(mgr, controller.Options{
 		Access: access.scheduler, InUse: inUse, Elsewhere: record.NewReplaced(mgr.GetAPIReader()),
-		ClusterUID: clusterUID, Clock: wall, System: system, MaxActive: maxActive,
+		ClusterUID: clusterUID, Clock: o.Clock, System: o.System, MaxActive: o.MaxActive,
 	})
 }

@@ -19,11 +19,15 @@ import (
 // writeReports writes three reports of one plan to a directory: report-1.json to report-3.json, and the same in
 // a store with the key store.key. Each run took longer than the one before.
 func writeReports(dir string) error {
-	flags := storeFlags{filepath.Join(dir, "store"), filepath.Join(dir, "store.key")}
-	if err := flags.createDirectory(context.Background()); err != nil {
+	flags := storeFlags{address: filepath.Join(dir, "store"), keyFile: filepath.Join(dir, "store.key")}
+	if err := os.Mkdir(flags.address, 0o700); err != nil {
 		return err
 	}
-	if err := flags.createKey(context.Background()); err != nil {
+	key, err := point.NewKeyFile()
+	if err != nil {
+		return err
+	}
+	if err := os.WriteFile(flags.keyFile, key, 0o600); err != nil {
 		return err
 	}
 	library, err := flags.library()

@@ -54,9 +54,10 @@ refloat schedule unsnooze PLAN`,
 		},
 	}
 	o.plans.addTo(cmd)
-	cmd.Flags().StringVar(&o.reason, "reason", "", "reason, shown to other users")
-	cmd.Flags().StringVar(&o.until, "until", "", `when the snooze ends: 23:00, "Fri 23:00" or 2026-12-01T22:00:00Z`)
-	durationVar(cmd.Flags(), &o.length, "for", 0, "how long, instead of --until")
+	flags := cmd.Flags()
+	flags.StringVar(&o.reason, "reason", "", "reason, shown to other users")
+	flags.StringVar(&o.until, "until", "", `when the snooze ends: 23:00, "Fri 23:00" or 2026-12-01T22:00:00Z`)
+	durationVar(flags, &o.length, "for", 0, "how long, instead of --until")
 	return cmd
 }
 

@@ -22,11 +22,11 @@ import (
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
 // stateFlags replace the settings of a plan when a repository is read without one.
@@ -38,9 +38,9 @@ type stateFlags struct {
 	kinds          []string
 	known          map[schema.GroupKind]bool
 	namespace      string
-	byPath         map[string]v1beta1.StatePath // of the plan
 	clusters       []string
-	argo           gitops.ArgoOptions
+	// planned is what a run takes from the plan; empty without one.
+	planned engine.RenderRequest
 }
 
 // addOutsideGit adds the flags for what a new cluster has without Git.
@@ -70,7 +70,8 @@ func (o *stateFlags) addOffline(flags *pflag.FlagSet) {
 func (o *stateFlags) forPaths(options *gitops.Options, paths []string) {
 	options.PathNamespaces, options.PathValues = map[string]string{}, map[string][]string{}
 	for _, p := range paths {
-		options.PathNamespaces[p], options.PathValues[p] = cmp.Or(o.byPath[p].Namespace, o.namespace), o.byPath[p].ValuesFiles
+		options.PathNamespaces[p] = cmp.Or(o.planned.PathNamespaces[p], o.namespace)
+		options.PathValues[p] = o.planned.PathValues[p]
 	}
 }
 
@@ -151,20 +152,9 @@ func withFlag(err error) error {
 	return err
 }
 
-// planned adds the Argo CD settings of a plan.
-func (o *stateFlags) planned(a *v1beta1.ArgoCDPolicy) {
-	if a == nil {
-		return
-	}
-	o.argo.Namespace, o.argo.Sync = a.Namespace, a.Sync
-	for _, c := range a.Clusters {
-		o.argo.Clusters = append(o.argo.Clusters, argocd.ClusterName(c))
-	}
-}
-
 // argoOptions returns the settings for Argo CD from the plan and the flags.
 func (o *stateFlags) argoOptions() (gitops.ArgoOptions, error) {
-	out := o.argo
+	out := o.planned.ArgoCD
 	out.Clusters = slices.Clone(out.Clusters)
 	for _, text := range o.clusters {
 		name, server, both := strings.Cut(text, "=")

@@ -9,11 +9,13 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
 func TestClustersOfArgoCD(t *testing.T) {
 	o := &stateFlags{clusters: []string{"eu-1", "https://eu.example.com:6443", "us=https://us.example.com"}}
-	o.planned(&v1beta1.ArgoCDPolicy{Namespace: "gitops", Clusters: []v1beta1.ArgoCDCluster{{Name: "planned"}}})
+	policy := &v1beta1.ArgoCDPolicy{Namespace: "gitops", Clusters: []v1beta1.ArgoCDCluster{{Name: "planned"}}}
+	o.planned = engine.RequestFor(v1beta1.RecoveryPlanSpec{ArgoCD: policy}, "", "", "", engine.Access{})
 	want := gitops.ArgoOptions{Namespace: "gitops", Clusters: []argocd.ClusterName{
 		{Name: "planned"}, {Name: "eu-1"}, {Server: "https://eu.example.com:6443"}, {Name: "us", Server: "https://us.example.com"},
 	}}
@@ -23,9 +25,9 @@ func TestClustersOfArgoCD(t *testing.T) {
 			t.Error(err, diff)
 		}
 	}
-	o.planned(nil)
-	if o.argo.Namespace != "gitops" {
-		t.Errorf("namespace %s after a plan without settings", o.argo.Namespace)
+	o.planned = engine.RequestFor(v1beta1.RecoveryPlanSpec{}, "", "", "", engine.Access{})
+	if got, err := o.argoOptions(); err != nil || !cmp.Equal(got.Clusters, want.Clusters[1:]) {
+		t.Errorf("%+v, %v after a plan without settings", got, err)
 	}
 	for _, wrong := range []string{"", "=", "a=", "=https://x", "a=http://x", "http://x", "a b", "a/b"} {
 		o = &stateFlags{clusters: []string{wrong}}

@@ -63,9 +63,10 @@ refloat management controller --ui-addr`,
 			return showStatus(cmd.Context(), env, c, o, time.Now())
 		},
 	}
-	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "show all namespaces")
-	cmd.Flags().BoolVar(&web, "web", false, "serve a web page")
-	o.output.addFlag(cmd.Flags())
+	flags := cmd.Flags()
+	flags.BoolVarP(&all, "all-namespaces", "A", false, "show all namespaces")
+	flags.BoolVar(&web, "web", false, "serve a web page")
+	o.output.addFlag(flags)
 	return cmd
 }
 

@@ -108,13 +108,20 @@ func (o *storeOptions) open(ctx context.Context, log logr.Logger, sandboxDir str
 		dir = filepath.Dir(inState)
 	}
 	address, keyFile := sandbox.ControllerStore(dir)
-	given = storeFlags{cmp.Or(given.address, address), cmp.Or(given.keyFile, keyFile)}
-	if err := given.createDirectory(ctx); err != nil { // failovers from a dead cluster work without the store
+	given = storeFlags{address: cmp.Or(given.address, address), keyFile: cmp.Or(given.keyFile, keyFile)}
+	files, err := store.Open(given.address)
+	if err != nil {
+		return nil, usageError("--store: %w", err)
+	}
+	// A volume that does not answer must not delay the start.
+	soon, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	if err := files.Create(soon); err != nil { // failovers from a dead cluster work without the store
 		log.Error(err, "cannot create the store")
 	}
 	// The flag may contain the key itself, which must become neither a file name nor a message.
 	if _, err := os.Stat(given.keyFile); errors.Is(err, fs.ErrNotExist) && !strings.Contains(given.keyFile, "AGE-SECRET-KEY-") {
-		if err := given.createKey(ctx); err != nil {
+		if err := createKey(ctx, files, given.keyFile); err != nil {
 			return nil, err
 		}
 		log.Info("created the key of the store; keep a copy in another place, because recovery points cannot be read without it",
@@ -123,33 +130,18 @@ func (o *storeOptions) open(ctx context.Context, log logr.Logger, sandboxDir str
 	return given.library()
 }
 
-// createDirectory has little time, because a volume that does not answer must not delay the start.
-func (f storeFlags) createDirectory(ctx context.Context) error {
-	files, err := store.Open(f.address)
-	if err != nil {
-		return nil //nolint:nilerr // library reports the address
-	}
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
-	defer cancel()
-	return files.Create(ctx)
-}
-
 // createKey refuses a store that has points. A second key would hide that they cannot be used.
-func (f storeFlags) createKey(ctx context.Context) error {
-	files, err := store.Open(f.address)
-	if err != nil {
-		return usageError("--store: %w", err)
-	}
+func createKey(ctx context.Context, files *store.Store, keyFile string) error {
 	switch used, err := point.InUse(ctx, files.Immutable()); {
 	case err != nil:
 		return fmt.Errorf("check that the store is new before its key is created: %w", err)
 	case used:
 		return usageError("the key is lost: %s has recovery points, but %s does not exist. Restore your copy of the key, or use an empty store",
-			files.Address(""), f.keyFile)
+			files.Address(""), keyFile)
 	}
 	content, err := point.NewKeyFile()
 	if err == nil {
-		err = writeOnce(f.keyFile, content)
+		err = writeOnce(keyFile, content)
 	}
 	if err != nil {
 		return fmt.Errorf("create the key of the store: %w", err)

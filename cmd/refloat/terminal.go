@@ -31,6 +31,12 @@ func (env terminal) sayEach(format string, items []string) {
 // warn writes warnings.
 func (env terminal) warn(warnings []string) { env.sayEach("warning: %s", warnings) }
 
+// result writes the line that is the result of a command, so it is an error if that is lost.
+func (env terminal) result(format string, args ...any) error {
+	_, err := fmt.Fprintf(env.Out, format+"\n", args...)
+	return err
+}
+
 // print writes a line of data.
 func (env terminal) print(format string, args ...any) { say(env.Out, format, args...) }
 

@@ -143,7 +143,7 @@ func (o *tryOptions) inWorkDir(ctx context.Context, env terminal, do func(contex
 	}
 	r := &tryCall{tryOptions: o, terminal: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: env.say}}
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
-		err = &exitError{code: exitUnknown, err: errors.New("interrupted")} // 1 would mean "no"
+		err = withCode(exitUnknown, errors.New("interrupted")) // 1 would mean "no"
 	}
 	return errors.Join(err, remove())
 }
@@ -248,7 +248,7 @@ func (r *tryCall) prepare() (err error) {
 	r.trial.Paths, r.trial.Values, r.trial.Namespace = r.lint.paths, r.values, cmp.Or(r.lint.state.namespace, "default")
 	r.trial.Sandbox = try.Sandbox{Containers: r.containers != nil, Egress: r.nodes.egress, Placeholders: len(r.lint.secrets) > 0}
 	r.trial.Options, err = r.lint.expandOptions()
-	r.trial.Linter = linter.Linter{Release: r.lint.state.version, Now: time.Now(), ImageMirrors: r.nodes.mirrors}
+	r.trial.Linter = linter.Linter{Release: version, Now: time.Now(), ImageMirrors: r.nodes.mirrors}
 	return err
 }
 
@@ -277,13 +277,10 @@ func (r *tryCall) finish() error {
 	if err := r.printVerdicts(out); err != nil {
 		return err
 	}
-	switch {
-	case slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Failed):
-		return errFailed
-	case slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Incomplete):
-		return errUnknown
-	}
-	return nil
+	return verdictOf(
+		slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Failed),
+		slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Incomplete),
+	)
 }
 
 func (r *tryCall) printVerdicts(out io.Writer) error {

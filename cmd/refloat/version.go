@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"runtime"
 
 	"github.com/spf13/cobra"
@@ -26,8 +25,7 @@ func newVersionCommand(env terminal) *cobra.Command {
 			if output.structured() {
 				return output.write(env.Out, v)
 			}
-			_, err := fmt.Fprintf(env.Out, "refloat %s (%s, %s)\n", v.Version, v.Go, v.Platform)
-			return err
+			return env.result("refloat %s (%s, %s)", v.Version, v.Go, v.Platform)
 		},
 	}
 	output.addFlag(cmd.Flags())
