@@ -14,6 +14,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	runcmd "github.com/refloat-dev/refloat/cmd/refloat/internal/run"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -45,14 +47,14 @@ func keyPair(t *testing.T, dir, name string) (private, public string) {
 // attestationFile stores a report as the controller does, exports it as --report-dir does, and returns the file with its attestation.
 func attestationFile(t *testing.T, keyFile string, r *report.Report) string {
 	t.Helper()
-	key, err := parseFile("--signing-key", keyFile, maxSmallFile, attestation.ParseSigningKey)
+	key, err := cli.ParseFile("--signing-key", keyFile, cli.MaxSmallFile, attestation.ParseSigningKey)
 	must(t, err)
 	data, err := r.BinaryData(t.Context(), key)
 	must(t, err)
 	stored, err := report.FromConfigMap(&corev1.ConfigMap{BinaryData: data})
 	must(t, err)
 	dir := t.TempDir()
-	_, err = writeForms(stored, dir)
+	_, err = runcmd.WriteForms(stored, dir)
 	must(t, err)
 	return filepath.Join(dir, r.Run+".attestation.json")
 }
@@ -86,7 +88,7 @@ func TestAttestationCheck(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var out, errs bytes.Buffer
-			code := execute(t.Context(), append([]string{"run", "check-attestation"}, tc.args...), terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
+			code := execute(t.Context(), append([]string{"run", "check-attestation"}, tc.args...), cli.Env{In: strings.NewReader(""), Out: &out, Err: &errs})
 			if code != tc.code || !strings.Contains(out.String(), tc.out) || !strings.Contains(errs.String(), tc.err) {
 				t.Errorf("exit %d, want %d\nout: %s\nerr: %s", code, tc.code, &out, &errs)
 			}
@@ -107,8 +109,8 @@ func TestVerifyRefusesBadInput(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var out, errs bytes.Buffer
-			code := execute(t.Context(), append([]string{"verify"}, tc.args...), terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
-			if code != exitUsage || !strings.Contains(errs.String(), tc.want) || out.Len() > 0 {
+			code := execute(t.Context(), append([]string{"verify"}, tc.args...), cli.Env{In: strings.NewReader(""), Out: &out, Err: &errs})
+			if code != cli.ExitUsage || !strings.Contains(errs.String(), tc.want) || out.Len() > 0 {
 				t.Errorf("exit %d\nout: %s\nerr: %s", code, &out, &errs)
 			}
 		})

@@ -17,6 +17,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/api/v1beta1/crds"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -35,13 +36,13 @@ func TestGet(t *testing.T) {
 	get := func(args string, code int, pattern string) {
 		t.Helper()
 		var out bytes.Buffer
-		got := execute(t.Context(), append(strings.Fields("get "+args), "--kubeconfig", kubeconfig), terminal{Out: &out, Err: &out})
+		got := execute(t.Context(), append(strings.Fields("get "+args), "--kubeconfig", kubeconfig), cli.Env{Out: &out, Err: &out})
 		if got != code || !regexp.MustCompile(pattern).Match(out.Bytes()) {
 			t.Errorf("get %s: exit code %d, want %d and %q\n%s", args, got, code, pattern, &out)
 		}
 	}
-	get("plans", exitFailed, "does not serve Refloat's API")
-	get("plans dev", exitFailed, "does not serve Refloat's API")
+	get("plans", cli.ExitFailed, "does not serve Refloat's API")
+	get("plans dev", cli.ExitFailed, "does not serve Refloat's API")
 
 	definitions, err := crds.All()
 	if err != nil {
@@ -50,15 +51,15 @@ func TestGet(t *testing.T) {
 	if err := testenv.InstallCRDs(t.Context(), plane.Config, definitions); err != nil {
 		t.Fatal(err)
 	}
-	for noun := range resources {
+	for _, noun := range []string{"plans", "runs", "schedules", "holds", "budgets", "policies", "notifiers"} {
 		get(noun, 0, `^no `+noun+` found in namespace "default"`)
-		get(noun+" nope", exitUsage, `"nope" not found in namespace "default"`)
+		get(noun+" nope", cli.ExitUsage, `"nope" not found in namespace "default"`)
 	}
 	get("holds -A", 0, "no holds found in any namespace")
-	get("holds nope -A", exitUsage, "Use --namespace")
-	get("pods", exitUsage, `unknown resource "pods"`)
+	get("holds nope -A", cli.ExitUsage, "Use --namespace")
+	get("pods", cli.ExitUsage, `unknown resource "pods"`)
 
-	c, err := clientFor(plane.Config)
+	c, err := cli.ClientFor(plane.Config)
 	if err != nil {
 		t.Fatal(err)
 	}

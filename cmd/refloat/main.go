@@ -9,18 +9,19 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
-func main() { os.Exit(run()) }
+func main() { os.Exit(runProcess()) }
 
-// run is main without the call of os.Exit, so that tests can use it.
-func run() int {
+// runProcess is main without the call of os.Exit, so that tests can use it.
+func runProcess() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	// A second interrupt ends the process immediately.
 	context.AfterFunc(ctx, stop)
-	env := terminal{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv}
+	env := cli.Env{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv}
 	defer filterStderr()()
 	return execute(ctx, os.Args[1:], env)
 }

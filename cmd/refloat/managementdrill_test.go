@@ -5,6 +5,8 @@ import (
 	"io"
 	"strings"
 	"testing"
+
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 )
 
 func TestManagementDrillUsage(t *testing.T) {
@@ -14,8 +16,8 @@ func TestManagementDrillUsage(t *testing.T) {
 		"backups --identity key": "--identity: ",
 	} {
 		var output bytes.Buffer
-		code := execute(t.Context(), strings.Fields("management drill "+args), terminal{Out: io.Discard, Err: &output})
-		if code != exitUsage || !strings.Contains(output.String(), want) {
+		code := execute(t.Context(), strings.Fields("management drill "+args), cli.Env{Out: io.Discard, Err: &output})
+		if code != cli.ExitUsage || !strings.Contains(output.String(), want) {
 			t.Errorf("%s: exit code %d, %q; want %q", args, code, &output, want)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1/crds"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 )
 
 // TestReference checks that the reference of commands and kinds is current. With UPDATE_REFERENCE=1, as
@@ -21,7 +22,7 @@ import (
 func TestReference(t *testing.T) {
 	var commands, kinds strings.Builder
 	commands.WriteString("# Commands\n\n`make generate` generates this page from the help of the commands.\n")
-	describeCommand(&commands, newRootCommand(terminal{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard}))
+	describeCommand(&commands, newRootCommand(cli.Env{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard}))
 
 	definitions, err := crds.All()
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
@@ -54,7 +55,7 @@ func TestControllersElectALeader(t *testing.T) {
 	go func() {
 		ended <- execute(ctx, []string{"management", "controller", "--kubeconfig", tokenOf(t, plane.Config, deploy.Controller), "--namespace", "fleet",
 			"--act-as-accounts-in", deploy.Namespace, "--cache-dir", t.TempDir(), "--store", t.TempDir(), "--store-key", filepath.Join(t.TempDir(), "key"),
-			"--max-active-runs", "2", "--metrics-addr", metrics, "--ui-addr", page}, terminal{Out: &log, Err: &log})
+			"--max-active-runs", "2", "--metrics-addr", metrics, "--ui-addr", page}, cli.Env{Out: &log, Err: &log})
 	}()
 	ours = finishedRun(t, c, ours, ended, &log)
 	if ours.Status.Failure == nil || ours.Status.Failure.Reason != "PlanNotFound" {

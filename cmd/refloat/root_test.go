@@ -15,6 +15,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 )
 
 // TestWrongUsageIsNoFailure checks mistakes that cobra could report by itself. Exit code 1 would tell a
@@ -25,8 +27,8 @@ func TestWrongUsageIsNoFailure(t *testing.T) {
 		"completion bash more":                        `"more"`,
 	} {
 		var out strings.Builder
-		code := execute(t.Context(), strings.Fields(line), terminal{In: strings.NewReader(""), Out: &out, Err: &out, Getenv: os.Getenv})
-		if code != exitUsage || !strings.Contains(out.String(), want) {
+		code := execute(t.Context(), strings.Fields(line), cli.Env{In: strings.NewReader(""), Out: &out, Err: &out, Getenv: os.Getenv})
+		if code != cli.ExitUsage || !strings.Contains(out.String(), want) {
 			t.Errorf("%s: exit code %d, %q", line, code, out.String())
 		}
 	}
@@ -34,7 +36,7 @@ func TestWrongUsageIsNoFailure(t *testing.T) {
 
 // commandTree returns the root with help and completion, which cobra adds when it starts.
 func commandTree() *cobra.Command {
-	root := newRootCommand(terminal{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard})
+	root := newRootCommand(cli.Env{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard})
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	return root
@@ -45,7 +47,7 @@ func TestCommandsFitOnOneScreen(t *testing.T) {
 	if n := len(root.Commands()); n > 25 {
 		t.Errorf("%d top-level commands; put the new one below a noun", n)
 	}
-	for _, cmd := range below(root) {
+	for _, cmd := range cli.Below(root) {
 		if len(cmd.Aliases) > 0 {
 			t.Errorf("%s has the aliases %v", cmd.CommandPath(), cmd.Aliases)
 		}
@@ -104,8 +106,8 @@ func TestFlagsHaveOneMeaning(t *testing.T) {
 			t.Errorf("%s: --%s means %q here, and %q elsewhere", cmd.CommandPath(), f.Name, f.Usage, first[f.Name].Usage)
 		}
 	}
-	root := newRootCommand(terminal{})
-	for _, cmd := range append(below(root), root) {
+	root := newRootCommand(cli.Env{})
+	for _, cmd := range append(cli.Below(root), root) {
 		cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
 			if !f.Hidden {
 				check(cmd, f)

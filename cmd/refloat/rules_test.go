@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/e2e/support/casetest"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests/lint"
@@ -83,7 +84,7 @@ func (in ruleInput) check(t *testing.T) {
 func outputOf(t *testing.T, args []string) string {
 	t.Helper()
 	var out strings.Builder
-	if execute(t.Context(), args, terminal{In: strings.NewReader(""), Out: &out, Err: &out, Getenv: os.Getenv}) == exitUsage {
+	if execute(t.Context(), args, cli.Env{In: strings.NewReader(""), Out: &out, Err: &out, Getenv: os.Getenv}) == cli.ExitUsage {
 		t.Errorf("refloat %s gives no verdict:\n%s", strings.Join(args, " "), &out)
 	}
 	return out.String()

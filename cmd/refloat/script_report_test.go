@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/e2e/support/reporttest"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -19,18 +20,18 @@ import (
 // writeReports writes three reports of one plan to a directory: report-1.json to report-3.json, and the same in
 // a store with the key store.key. Each run took longer than the one before.
 func writeReports(dir string) error {
-	flags := storeFlags{address: filepath.Join(dir, "store"), keyFile: filepath.Join(dir, "store.key")}
-	if err := os.Mkdir(flags.address, 0o700); err != nil {
+	flags := cli.StoreFlags{Address: filepath.Join(dir, "store"), KeyFile: filepath.Join(dir, "store.key")}
+	if err := os.Mkdir(flags.Address, 0o700); err != nil {
 		return err
 	}
 	key, err := point.NewKeyFile()
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(flags.keyFile, key, 0o600); err != nil {
+	if err := os.WriteFile(flags.KeyFile, key, 0o600); err != nil {
 		return err
 	}
-	library, err := flags.library()
+	library, err := flags.Library()
 	if err != nil {
 		return err
 	}

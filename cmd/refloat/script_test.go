@@ -142,7 +142,7 @@ func runInProcess(ts *testscript.TestScript, args []string) (code int, stdout, s
 	// client-go has read HOME at the start. No script may reach a cluster of the user.
 	defer replace(&clientcmd.RecommendedHomeFile, filepath.Join(ts.Getenv("HOME"), ".kube", "config"))()
 	defer replace(&os.Args, append([]string{"refloat"}, args...))()
-	code = run()
+	code = runProcess()
 	return code, ts.ReadFile(scratch + "/stdout"), ts.ReadFile(scratch + "/stderr")
 }
 

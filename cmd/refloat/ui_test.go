@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
@@ -67,7 +68,7 @@ func pagesAreServed(t *testing.T, config *rest.Config, address string) {
 	ended := make(chan int, 1)
 	go func() {
 		defer out.Close()
-		ended <- execute(ctx, []string{"status", "--web", "--kubeconfig", kubeconfig, "-n", "fleet"}, terminal{Out: out, Err: t.Output()})
+		ended <- execute(ctx, []string{"status", "--web", "--kubeconfig", kubeconfig, "-n", "fleet"}, cli.Env{Out: out, Err: t.Output()})
 	}()
 	link, err := bufio.NewReader(printed).ReadString('\n')
 	if err != nil {

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 )
 
 // TestComparisonsExitUnknown checks that an error never has the exit code of a verdict.
@@ -22,23 +24,23 @@ contexts: [{name: a, context: {cluster: c}}]}`), 0o600))
 		code int
 		text string
 	}{
-		"a b":                                {exitUsage, "give one of these"},
-		"--baseline -o junit":                {exitUsage, "use text, json, yaml or html"},
-		"a -o html":                          {exitUsage, "only for --baseline"},
-		"--baseline --allowed " + kubeconfig: {exitUsage, "not a list of allowed differences"},
-		"--baseline --thorough":              {exitUsage, "--thorough cannot be combined with --baseline"},
-		"a --allowed x":                      {exitUsage, "--allowed cannot be combined with one plan"},
-		"--baseline --latest":                {exitUsage, "--latest cannot be combined with --baseline"},
-		"--git . --path . -n shop":           {exitUsage, "compares all namespaces"},
-		".":                                  {exitUsage, "not a file or directory"},
-		"--baseline -l ==":                   {exitUsage, "--selector"},
-		"a":                                  {exitUnknown, "unknown: "},
-		"a --latest":                         {exitUnknown, "read the plan"},
-		"--git . --path .":                   {exitUnknown, "read the version of the API server"},
-		"--baseline":                         {exitUnknown, "list plans"},
+		"a b":                                {cli.ExitUsage, "give one of these"},
+		"--baseline -o junit":                {cli.ExitUsage, "use text, json, yaml or html"},
+		"a -o html":                          {cli.ExitUsage, "only for --baseline"},
+		"--baseline --allowed " + kubeconfig: {cli.ExitUsage, "not a list of allowed differences"},
+		"--baseline --thorough":              {cli.ExitUsage, "--thorough cannot be combined with --baseline"},
+		"a --allowed x":                      {cli.ExitUsage, "--allowed cannot be combined with one plan"},
+		"--baseline --latest":                {cli.ExitUsage, "--latest cannot be combined with --baseline"},
+		"--git . --path . -n shop":           {cli.ExitUsage, "compares all namespaces"},
+		".":                                  {cli.ExitUsage, "not a file or directory"},
+		"--baseline -l ==":                   {cli.ExitUsage, "--selector"},
+		"a":                                  {cli.ExitUnknown, "unknown: "},
+		"a --latest":                         {cli.ExitUnknown, "read the plan"},
+		"--git . --path .":                   {cli.ExitUnknown, "read the version of the API server"},
+		"--baseline":                         {cli.ExitUnknown, "list plans"},
 	} {
 		var out, errs bytes.Buffer
-		code := execute(t.Context(), append(strings.Fields("verify "+line), "--kubeconfig", kubeconfig), terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
+		code := execute(t.Context(), append(strings.Fields("verify "+line), "--kubeconfig", kubeconfig), cli.Env{In: strings.NewReader(""), Out: &out, Err: &errs})
 		if code != want.code || out.Len() > 0 || !strings.Contains(errs.String(), want.text) {
 			t.Errorf("%s: exit %d\n%s%s", line, code, &out, &errs)
 		}

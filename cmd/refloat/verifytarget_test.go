@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/order"
@@ -79,7 +80,7 @@ func TestVerifyAnyCluster(t *testing.T) {
 	client, kubeconfig, repository := plane(t)
 	run := func(args ...string) (int, string, string) {
 		var out, errs bytes.Buffer
-		code := execute(t.Context(), args, terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
+		code := execute(t.Context(), args, cli.Env{In: strings.NewReader(""), Out: &out, Err: &errs})
 		return code, out.String(), errs.String()
 	}
 	base := []string{"verify", "--kubeconfig", kubeconfig, "--simulated", "--git", repository, "--path", "state"}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/internal/release"
 )
 
@@ -14,20 +15,20 @@ type versionInfo struct {
 	Platform string `json:"platform"`
 }
 
-func newVersionCommand(env terminal) *cobra.Command {
-	var output outputFormat
+func newVersionCommand(env cli.Env) *cobra.Command {
+	var output cli.Format
 	cmd := &cobra.Command{
 		Use:   "version",
 		Short: "Print the version",
-		Args:  noArgs,
+		Args:  cli.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			v := versionInfo{Version: release.Version(), Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
-			if output.structured() {
-				return output.write(env.Out, v)
+			if output.Structured() {
+				return output.Write(env.Out, v)
 			}
-			return env.result("refloat %s (%s, %s)", v.Version, v.Go, v.Platform)
+			return env.Result("refloat %s (%s, %s)", v.Version, v.Go, v.Platform)
 		},
 	}
-	output.addFlag(cmd.Flags())
+	output.AddFlag(cmd.Flags())
 	return cmd
 }

@@ -1,0 +1,75 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"os"
+
+	"golang.org/x/term"
+)
+
+// Env is what every command gets from its caller: the streams, the variables and the global flags.
+// Data goes to Out, and messages go to Err.
+type Env struct {
+	*Access
+	In     io.Reader
+	Out    io.Writer
+	Err    io.Writer
+	Getenv func(string) string
+}
+
+// Say writes a message for the user. Packages below cmd take it as their way to report progress.
+func (env Env) Say(format string, args ...any) { Line(env.Err, format, args...) }
+
+// SayEach writes one message for each item.
+func (env Env) SayEach(format string, items []string) {
+	for _, item := range items {
+		env.Say(format, item)
+	}
+}
+
+// Warn writes warnings.
+func (env Env) Warn(warnings []string) { env.SayEach("warning: %s", warnings) }
+
+// Result writes the line that is the result of a command, so it is an error if that is lost.
+func (env Env) Result(format string, args ...any) error {
+	_, err := fmt.Fprintf(env.Out, format+"\n", args...)
+	return err
+}
+
+// Print writes a line of data.
+func (env Env) Print(format string, args ...any) { Line(env.Out, format, args...) }
+
+// Interactive reports whether the user can answer a question.
+func (env Env) Interactive() bool {
+	in, ok := env.In.(*os.File)
+	return ok && term.IsTerminal(int(in.Fd())) && env.Smart()
+}
+
+// Smart reports whether Err can update a line in place: a terminal that is not dumb and not in CI.
+func (env Env) Smart() bool {
+	f, ok := env.Err.(*os.File)
+	return ok && term.IsTerminal(int(f.Fd())) &&
+		env.Getenv("TERM") != "dumb" && env.Getenv("NO_COLOR") == "" && env.Getenv("CI") == ""
+}
+
+// Paint replaces the current line of a terminal.
+func Paint(w io.Writer, line string) {
+	if f, ok := w.(*os.File); ok {
+		columns, _, _ := term.GetSize(int(f.Fd())) // 0 if unknown
+		line = fit(line, columns)
+	}
+	fmt.Fprint(w, "\r\x1b[K", line)
+}
+
+// fit shortens a line that would wrap, because only its last row could be erased again.
+func fit(line string, columns int) string {
+	if runes := []rune(line); columns > 1 && len(runes) >= columns {
+		return string(runes[:columns-2]) + "…"
+	}
+	return line
+}
+
+// Line writes a line for the user. Errors are ignored, because a run does not depend on the
+// terminal.
+func Line(w io.Writer, format string, args ...any) { fmt.Fprintf(w, format+"\n", args...) }

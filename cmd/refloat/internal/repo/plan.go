@@ -1,0 +1,386 @@
+package repo
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
+	"github.com/refloat-dev/refloat/manifests/order"
+	"github.com/refloat-dev/refloat/manifests/order/text"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi/template"
+	"github.com/refloat-dev/refloat/recovery/engine"
+)
+
+// repositoryFlags say what lint, plan and render read.
+type repositoryFlags struct {
+	git    string
+	ref    string
+	paths  []string
+	remote bool
+	file   string
+	state  stateFlags
+
+	// plan is nil with --git.
+	plan *v1beta1.RecoveryPlan
+	// spec is that of the plan; empty with --git.
+	spec v1beta1.RecoveryPlanSpec
+	// own are the options of the repository, for definitions that use another revision of it.
+	own source.Options
+}
+
+func (o *repositoryFlags) addRepository(flags *pflag.FlagSet) {
+	flags.StringVar(&o.git, "git", "", "repository: a directory, or an https, ssh or file URL")
+	flags.StringVar(&o.ref, "ref", "", "branch, tag or full commit (default: the default branch)")
+	flags.StringArrayVar(&o.paths, "path", nil, "directory of the repository (repeatable)")
+	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
+	o.state.addFlags(flags)
+	o.state.addOffline(flags)
+}
+
+func (o *repositoryFlags) checkPaths() error {
+	switch {
+	case o.git != "" && len(o.paths) == 0:
+		return cli.UsageError("--path is required (use '.' for the whole repository)")
+	case o.git == "" && (len(o.paths) > 0 || o.ref != ""):
+		return cli.UsageError("--path and --ref require --git")
+	}
+	return nil
+}
+
+type planOptions struct {
+	repositoryFlags
+	drill bool
+	// unapplied is true for render.
+	unapplied bool
+	// lenient is true for render --images, which lists as much as it can render.
+	lenient bool
+	output  cli.Format
+}
+
+// NewPlanCommand returns refloat plan.
+func NewPlanCommand(env cli.Env) *cobra.Command {
+	o := &planOptions{}
+	cmd := &cobra.Command{
+		Use:   "plan PLAN | -f FILE | --git URL_OR_DIR --path PATH",
+		Short: "Preview the apply order",
+		Long: `Preview the order in which Refloat applies a repository: each object with what it waits for, and
+why. Nothing is changed. --git needs no cluster; it reads a plain directory as it is, and a Git
+work tree at its HEAD commit.`,
+		Example: `  refloat plan --git https://git.example.com/platform/fleet.git --ref main --path clusters/dev/state
+  refloat plan --git . --path deploy`,
+		Args: o.checkArgs,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			snapshot, paths, err := o.open(cmd.Context(), env, args)
+			if err != nil {
+				return err
+			}
+			return o.show(cmd.Context(), env, snapshot, paths)
+		},
+	}
+	flags := cmd.Flags()
+	flags.BoolVar(&o.drill, "drill", false, "show what a drill changes in the manifests, and why")
+	o.addFlags(flags)
+	return cmd
+}
+
+// addFlags adds the flags that plan and render share.
+func (o *planOptions) addFlags(flags *pflag.FlagSet) {
+	o.addRepository(flags)
+	flags.StringVarP(&o.file, "filename", "f", "", "file with a RecoveryPlan to read source and paths from")
+	flags.StringVar(&o.state.version, "kubernetes-version", "",
+		"Kubernetes version for charts, such as 1.36 or v1.36.3; a run uses that of its cluster")
+	o.output.AddFlag(flags)
+}
+
+func (o *planOptions) checkArgs(_ *cobra.Command, args []string) error {
+	given := 0
+	for _, present := range []bool{len(args) > 0, o.file != "", o.git != ""} {
+		if present {
+			given++
+		}
+	}
+	switch {
+	case len(args) > 1:
+		return cli.UsageError("give at most one argument: the name of a plan")
+	case given != 1:
+		return cli.UsageError("give one of these: a plan name, -f FILE, or --git . --path DIR")
+	}
+	return cmp.Or(o.checkPaths(), cli.NotPath(args, "Use"))
+}
+
+// open fetches the repository.
+func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) (*source.Snapshot, []string, error) {
+	if o.git != "" {
+		o.own.URL = o.git
+		snapshot, err := openRepository(ctx, o.git, o.ref)
+		return snapshot, o.paths, err
+	}
+	plan, err := o.readPlan(ctx, env, args)
+	if err != nil {
+		return nil, nil, err
+	}
+	o.plan, o.spec = plan, plan.Spec
+	o.state.planned = engine.RequestFor(plan.Spec, "", "", "", engine.Access{})
+	src := plan.Spec.Source
+	if src.AwaitsPromotion() {
+		return nil, nil, cli.UsageError("plan %s has no promoted commit. Promote one: refloat cluster promote %[1]s", plan.Name)
+	}
+	if secret := secretOf(src); secret != "" && o.file == "" {
+		return nil, nil, cli.UsageError("plan %s needs Secret %s to read its repository, and the Secret stays in the cluster. "+
+			"Clone the repository and use --git DIR", plan.Name, secret)
+	}
+	options := source.Options{
+		URL: src.URL, Branch: src.Ref.Branch, Tag: src.Ref.Tag, SemVer: src.Ref.SemVer, Commit: src.Ref.Commit, Submodules: src.Submodules,
+	}
+	for _, m := range src.Mirrors {
+		options.Mirrors = append(options.Mirrors, source.Mirror{URL: m.URL})
+	}
+	o.own = options
+	snapshot, err := source.Fetch(ctx, options)
+	if err == nil && src.Verify != nil {
+		snapshot.Warnings = append(snapshot.Warnings,
+			fmt.Sprintf("signatures are not checked, because the keys are in Secret %s of the cluster", src.Verify.SecretRef.Name))
+	}
+	return snapshot, o.state.planned.StatePaths, unread(err, src.URL)
+}
+
+// secretOf returns the name of the first Secret that a source needs; empty if it needs none.
+func secretOf(src v1beta1.GitSource) string {
+	if src.SecretRef != nil {
+		return src.SecretRef.Name
+	}
+	for _, m := range src.Mirrors {
+		if m.SecretRef != nil {
+			return m.SecretRef.Name
+		}
+	}
+	return ""
+}
+
+func (o *repositoryFlags) readPlan(ctx context.Context, env cli.Env, args []string) (*v1beta1.RecoveryPlan, error) {
+	if o.file != "" {
+		return cli.ReadPlanFile(o.file)
+	}
+	_, plan, err := env.Plan(ctx, args[0])
+	return plan, err
+}
+
+// FullCommit matches the whole hash of a commit.
+var FullCommit = regexp.MustCompile(`^[0-9a-f]{40}([0-9a-f]{24})?$`)
+
+// openRepository opens a directory, or fetches a branch, tag or commit of a URL.
+func openRepository(ctx context.Context, git, ref string) (*source.Snapshot, error) {
+	info, err := os.Stat(git)
+	switch {
+	case err == nil && info.IsDir() && ref == "":
+		snapshot, err := source.Directory(git)
+		return snapshot, cli.BadInput(err)
+	case err == nil && info.IsDir():
+		abs, err := filepath.Abs(git)
+		if err != nil {
+			return nil, err
+		}
+		git = "file://" + abs
+	case errors.Is(err, fs.ErrNotExist) && !strings.Contains(git, ":"):
+		return nil, cli.UsageError("--git: %q is neither a directory nor a URL", git)
+	}
+	options := source.Options{URL: git}
+	if FullCommit.MatchString(ref) {
+		options.Commit = ref
+		snapshot, err := source.Fetch(ctx, options)
+		return snapshot, unread(err, git)
+	}
+	options.Branch = ref
+	snapshot, err := source.Fetch(ctx, options)
+	if err != nil && ref != "" {
+		options.Branch, options.Tag = "", ref
+		if tagged, tagErr := source.Fetch(ctx, options); tagErr == nil {
+			return tagged, nil
+		}
+		err = noSuchRef(err, ref, info)
+	}
+	return snapshot, unread(err, git)
+}
+
+// unread returns what to do about a repository that needs credentials. They are in Secrets of the
+// management cluster, or in the Git configuration of this machine.
+func unread(err error, git string) error {
+	at, ok := errors.AsType[*manifests.UnreachableError](err)
+	if !ok || at.Why != manifests.Denied && at.Why != manifests.UnknownHost {
+		return cli.BadInput(err)
+	}
+	if u, err := url.Parse(git); err == nil && u.User != nil && u.Scheme != "ssh" {
+		return cli.BadInput(at) // the credentials in the URL are wrong
+	}
+	return cli.UsageError("repository %s needs credentials. Clone it and use --git DIR", at.URL)
+}
+
+// noSuchRef returns an error that lists what --ref accepts, if the reference does not exist.
+func noSuchRef(err error, ref string, dir fs.FileInfo) error {
+	if absent, ok := errors.AsType[*manifests.UnreachableError](err); ok && absent.Why == manifests.Absent && dir != nil {
+		return fmt.Errorf("--ref %s: %s is not a Git repository. Leave out --ref", ref, dir.Name())
+	}
+	missing, ok := errors.AsType[*source.RefNotFoundError](err)
+	if !ok {
+		return err
+	}
+	near := ""
+	if len(missing.Near) > 0 {
+		near = "; did you mean " + strings.Join(missing.Near, ", ") + "?"
+	}
+	return fmt.Errorf("--ref %s: not found in repository %s. Use a branch, a tag or a full commit hash%s", ref, missing.URL, near)
+}
+
+// show renders the manifests and prints their order. Variables can put private values into any name.
+func (o *planOptions) show(ctx context.Context, env cli.Env, snapshot *source.Snapshot, paths []string) error {
+	rendered, err := o.render(ctx, env, snapshot, paths)
+	if err != nil {
+		return err
+	}
+	var printed strings.Builder
+	out := env.Out
+	env.Out = &printed
+	if err := o.showOrder(env, snapshot, rendered); err != nil {
+		return err
+	}
+	if !o.output.Structured() {
+		printed.WriteString(cli.Ownership(o.plan))
+	}
+	_, err = io.WriteString(out, rendered.Private.Scrub(printed.String()))
+	return err
+}
+
+func (o *planOptions) showOrder(env cli.Env, snapshot *source.Snapshot, rendered *preview) error {
+	options, cluster, changes := rendered.options, rendered.cluster, rendered.changes
+	hasBootstrapSecret := func(namespace string) bool {
+		return slices.ContainsFunc(o.existing(options), func(id manifests.ID) bool { return id.Namespace == namespace })
+	}
+	graph, err := order.Build(rendered.Objects, order.Options{
+		Units: rendered.Units, ExistingNamespace: hasBootstrapSecret, KnownKind: o.state.knownKind,
+		Release: cmp.Or(o.state.version, template.KubernetesVersion(cluster)),
+	})
+	if err == nil {
+		err = graph.Stuck(o.existing(options))
+	}
+	if err != nil {
+		return cli.BadInput(rendered.Private.ScrubError(withSkipped(err, rendered.Result, o.state.offline)))
+	}
+	view := graph.View()
+	if o.output.Structured() {
+		return o.output.Write(env.Out, planView{
+			Commit:  snapshot.Commit,
+			Digest:  rendered.Digest,
+			Follows: rendered.Follows,
+			Cluster: clusterView(cluster),
+			Drill:   changes,
+			View:    view,
+		})
+	}
+	from := snapshot.Ref
+	if snapshot.Commit != "" {
+		from = fmt.Sprintf("%s at commit %.12s", snapshot.Ref, snapshot.Commit)
+	}
+	_, err = fmt.Fprintf(env.Out, "%sread from %s%s\n%s\n%s",
+		o.drillText(changes), from, addedBy(changes), followsText(rendered.Follows), clusterText(cluster))
+	if err != nil {
+		return err
+	}
+	return text.Write(env.Out, view)
+}
+
+// withSkipped adds to an error about missing CRDs that the skipped charts may have them.
+func withSkipped(err error, rendered *gitops.Result, offline bool) error {
+	if !errors.Is(err, order.ErrUndefined) || !slices.ContainsFunc(rendered.Skipped, func(s gitops.Skipped) bool { return !s.OnPurpose }) {
+		return err
+	}
+	hint := "The skipped charts and sources probably have the missing CRDs."
+	if offline {
+		hint += " Run without --offline to fetch them."
+	}
+	return fmt.Errorf("%w\n%s", err, hint)
+}
+
+// expandOptions returns the options from the flags and from the plan.
+func (o *planOptions) expandOptions() (gitops.Options, error) {
+	options, err := o.state.options()
+	if err != nil {
+		return options, err
+	}
+	options.AllowRemoteBases = o.remote
+	for _, k := range o.spec.KnownKinds {
+		o.state.known[schema.GroupKind{Group: k.Group, Kind: k.Kind}] = !k.ClusterScoped
+	}
+	o.state.known = openshift.Complete(o.state.known)
+	options.KnownKinds, options.DetectOpenShift = o.state.known, o.git != ""
+	if options.Remotes != nil {
+		options.Remotes.Own = o.own
+	}
+	if o.lenient {
+		options = lenient(options, o.existing(options))
+	}
+	for _, m := range o.spec.DependencyMirrors {
+		options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
+	}
+	return options, err
+}
+
+// existing returns the bootstrap Secrets of the flags and of the plan.
+func (o *planOptions) existing(options gitops.Options) []manifests.ID {
+	return append(gitops.IDs(options.BootstrapSecrets), o.plannedSecrets()...)
+}
+
+// plannedSecrets returns the bootstrap Secrets of the plan.
+func (o *repositoryFlags) plannedSecrets() (ids []manifests.ID) {
+	for _, s := range o.spec.BootstrapSecrets {
+		ids = append(ids, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name})
+	}
+	return ids
+}
+
+func followsText(releases []string) string {
+	if len(releases) == 0 {
+		return ""
+	}
+	return "rendered like " + strings.Join(releases, ", and like ") + "\n"
+}
+
+// planView is the JSON and YAML output of plan.
+type planView struct {
+	Commit string `json:"commit,omitempty"`
+	Digest string `json:"digest"`
+	// Follows names the releases of Flux, Argo CD and Helm that Refloat rendered like.
+	Follows []string `json:"follows,omitempty"`
+	// Cluster lists the objects of the cluster path, with a plan.
+	Cluster []clusterObject `json:"cluster,omitempty"`
+	// Drill lists the changes by the drill profile, with --drill.
+	Drill []drill.Change `json:"drill,omitempty"`
+	order.View
+}
+
+// warnExpanded prints the warnings of a rendering, and the charts that were skipped and may contain missing definitions.
+func warnExpanded(env cli.Env, rendered *gitops.Result) {
+	env.Warn(manifests.Lines(rendered.Warnings))
+	for _, s := range rendered.Skipped {
+		env.Say("skipped: %s", s.Reason)
+	}
+}

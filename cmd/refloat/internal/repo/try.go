@@ -1,0 +1,314 @@
+package repo
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"slices"
+	"syscall"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	sandboxcmd "github.com/refloat-dev/refloat/cmd/refloat/internal/sandbox"
+	"github.com/refloat-dev/refloat/internal/release"
+	words "github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/source/worktree"
+	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/providers/local/nodes"
+	"github.com/refloat-dev/refloat/recovery/repoconfig"
+	"github.com/refloat-dev/refloat/try"
+	"github.com/refloat-dev/refloat/try/ci"
+	"github.com/refloat-dev/refloat/try/linter"
+	"github.com/refloat-dev/refloat/try/workdir"
+)
+
+type tryOptions struct {
+	lint          lintOptions
+	nodes         sandboxcmd.NodeFlags
+	lintOnly      bool
+	base          string
+	version       string
+	timeout       time.Duration
+	reportDir     string
+	output        string
+	values        []string
+	rendered      string
+	explain, init bool
+}
+
+var tryOutputs = map[string]func(io.Writer, []*try.Cluster) error{"text": ci.Text, "json": ci.JSON, "github": ci.GitHub}
+
+// NewTryCommand returns refloat try.
+func NewTryCommand(env cli.Env) *cobra.Command {
+	o := &tryOptions{version: assets.AnyVersion}
+	cmd := &cobra.Command{
+		Use:   "try [DIR | -]",
+		Short: "Check whether a repository would come up on a new cluster",
+		Long: `Check whether a repository would come up on a new cluster. Refloat reads the working tree, with
+uncommitted files, finds its clusters and lints them. Then it applies each to a temporary control
+plane on this machine, prints a verdict and removes everything. It needs no Docker and no cluster.
+
+For a tool that Refloat does not run, pass its output: on standard input with -, or with --rendered.
+
+Exit codes: 0 yes; 1 no; 2 wrong usage, or the repository cannot be read; 3 no error found, but
+not everything could be checked.`,
+		Example: `  refloat try
+  refloat try --path clusters/staging
+  refloat try --lint-only --base origin/main
+  helmfile template --include-crds | refloat try -`,
+		Args: o.checkArgs,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return o.inWorkDir(cmd.Context(), env, func(ctx context.Context, r *tryCall) error { return r.try(ctx, args) })
+		},
+	}
+	o.addFlags(cmd)
+	return cmd
+}
+
+func (o *tryOptions) checkArgs(_ *cobra.Command, args []string) error {
+	rendered := o.rendered != "" || slices.Equal(args, []string{"-"})
+	switch {
+	case len(args) > 1 || len(args) == 1 && o.rendered != "":
+		return cli.UsageError("try takes one directory. For several paths in it, use --path")
+	case tryOutputs[o.output] == nil:
+		return cli.UsageError("unknown output format %q; use text, json or github", o.output)
+	case rendered && (o.init || o.base != "" || len(o.lint.paths)+len(o.values) > 0):
+		return cli.UsageError("--init, --base, --path and --values need a repository, not rendered manifests")
+	case o.explain && o.output == "github":
+		return cli.UsageError("--explain needs the output format text or json")
+	}
+	return o.lint.checkSecrets()
+}
+
+func (o *tryOptions) addFlags(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	o.lint.state.addFlags(flags)
+	o.lint.state.addOffline(flags)
+	flags.Lookup("default-namespace").Usage += ` (default "default")`
+	flags.BoolVar(&o.lint.remote, "allow-remote-bases", false, "allow remote kustomize bases")
+	o.addRepositoryFlags(flags)
+	flags.BoolVar(&o.lintOnly, "lint-only", false, "skip the drill")
+	flags.StringArrayVar(&o.values, "values", nil, "values file for the chart that is checked, relative to DIR (repeatable)")
+	flags.StringVar(&o.rendered, "rendered", "", "check the manifests that another tool wrote to this directory, as one cluster")
+	flags.BoolVar(&o.explain, "explain", false, "list every file: deployed to which cluster, not deployed, or not understood")
+	flags.BoolVar(&o.init, "init", false,
+		"write "+repoconfig.File+" with the clusters that were found and what they need from outside Git by design, and skip the drill")
+	flags.StringVar(&o.base, "base", "", "show only findings that this commit, branch or tag does not have")
+	flags.StringVarP(&o.output, "output", "o", "text", "output format: text, json or github")
+	o.nodes.AddFlags(flags)
+}
+
+// addRepositoryFlags adds the flags that refloat demo has too.
+func (o *tryOptions) addRepositoryFlags(flags *pflag.FlagSet) {
+	flags.StringArrayVar(&o.lint.paths, "path", nil, "entry point of one cluster, relative to DIR (repeatable; default: detected)")
+	flags.StringVar(&o.reportDir, "report-dir", "", "directory for the reports (default: in the user's cache directory)")
+	flags.StringArrayVar(&o.lint.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
+	cli.DurationVar(flags, &o.timeout, "timeout", 2*time.Minute, "time for each object to become ready")
+	sandboxcmd.VersionVar(flags, &o.version, "the quickest to get")
+	o.lint.state.offline = assets.Offline()
+}
+
+// tryCall connects one call of refloat try or refloat demo with its trial and its sandbox.
+type tryCall struct {
+	*tryOptions
+	cli.Env
+	trial try.Trial
+	// example is true if the tree is the built-in example, which needs nothing that the sandbox lacks.
+	example bool
+	// containers is nil if the nodes are simulated.
+	containers *nodes.Settings
+	// started waits for the sandbox, if startEarly was called.
+	started func() error
+	// client is that of the sandbox, after Start.
+	client client.WithWatch
+}
+
+// inWorkDir calls do with a temporary directory. It removes the directory and its sandbox afterwards,
+// also after an interrupt.
+func (o *tryOptions) inWorkDir(ctx context.Context, env cli.Env, do func(context.Context, *tryCall) error) (err error) {
+	// A closed terminal or pipe must not end the process while its sandbox runs.
+	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
+	defer stop()
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+	work, remove, err := workdir.Create(ctx, env.Say)
+	if err != nil {
+		return cli.BadInput(err)
+	}
+	r := &tryCall{tryOptions: o, Env: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: env.Say}}
+	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
+		err = cli.WithCode(cli.ExitUnknown, errors.New("interrupted")) // 1 would mean "no"
+	}
+	return errors.Join(err, remove())
+}
+
+// try lints and drills the clusters of a directory.
+func (r *tryCall) try(ctx context.Context, args []string) (err error) {
+	if r.trial.Tree, err = r.open(args); err != nil {
+		return cli.BadInput(err)
+	}
+	if err := r.prepare(); err != nil {
+		return cli.BadInput(err)
+	}
+	// With a base, lint finds the sources that the sandbox may read. A first call downloads nothing unless lint passes.
+	if !r.lintOnly && !r.init && r.base == "" && assets.Cached() {
+		defer r.startEarly(ctx)()
+	}
+	if err := r.trial.Lint(ctx); err != nil {
+		return cli.BadInput(err)
+	}
+	if r.init {
+		return r.writeConfig()
+	}
+	if !r.lintOnly {
+		if err := r.trial.Drill(ctx, r); err != nil {
+			return err
+		}
+	}
+	return r.finish()
+}
+
+// maxInput limits the manifests on standard input, as the rendering limits one file.
+const maxInput = 10 << 20
+
+// open returns the tree to check.
+func (r *tryCall) open(args []string) (*worktree.Tree, error) {
+	if slices.Equal(args, []string{"-"}) {
+		r.rendered = filepath.Join(r.trial.Work, "stdin")
+		text, err := io.ReadAll(io.LimitReader(r.In, maxInput+1))
+		switch {
+		case err != nil:
+			return nil, fmt.Errorf("read standard input: %w", err)
+		case len(bytes.TrimSpace(text)) == 0:
+			return nil, errors.New("standard input is empty. Check that the command before the pipe works")
+		case len(text) > maxInput:
+			return nil, fmt.Errorf("standard input has more than %d MiB. Write the manifests to several files, and use --rendered DIR", maxInput>>20)
+		}
+		if err := cmp.Or(os.Mkdir(r.rendered, 0o700), os.WriteFile(filepath.Join(r.rendered, "stdin.yaml"), text, 0o600)); err != nil {
+			return nil, err
+		}
+	}
+	if r.trial.Rendered, r.trial.Named = r.rendered != "", len(args) > 0; r.trial.Rendered {
+		return worktree.Plain(r.rendered)
+	}
+	return worktree.Open(append(args, ".")[0])
+}
+
+// writeConfig writes the configuration of the repository, unless it has one.
+func (r *tryCall) writeConfig() error {
+	config, name := r.trial.Config(), filepath.Join(r.trial.Tree.Root, repoconfig.File)
+	text, err := config.Text()
+	if err != nil {
+		return err
+	}
+	if len(config.Clusters) == 0 {
+		return cli.UsageError("%s has no cluster that Refloat can render. refloat try --lint-only says what it found", r.trial.Tree.Root)
+	}
+	if _, err := os.Lstat(name); err == nil {
+		return cli.UsageError("%s exists. Edit it, or delete it and run this command again", name)
+	}
+	if err := os.WriteFile(name, text, 0o644); err != nil {
+		return fmt.Errorf("write the configuration: %w", err)
+	}
+	r.Print("Wrote %s with %s. Review it, and run refloat try to see the findings.", name, words.Count(len(config.Clusters), "cluster"))
+	return nil
+}
+
+// prepare checks the flags, completes their defaults and configures the trial.
+func (r *tryCall) prepare() (err error) {
+	if r.trial.Tree.IsRepository() {
+		r.lint.git = r.trial.Tree.Root // for definitions that use a tag of the repository
+	}
+	if r.reportDir != "" { // CI jobs depend on the reports, so fail before the drill
+		if err := makeWritable(r.reportDir); err != nil {
+			return fmt.Errorf("--report-dir: %w", err)
+		}
+	} else if cache, err := os.UserCacheDir(); err == nil {
+		r.reportDir = filepath.Join(cache, "refloat", "reports", r.trial.Name("."))
+	}
+	if r.containers, err = r.nodes.Settings(r.lint.state.offline); err != nil {
+		return err
+	}
+	if r.containers != nil && !r.lintOnly {
+		if err := cmp.Or(nodes.Check(), r.containers.FindPrograms()); err != nil {
+			return err
+		}
+	}
+	version, err := assets.FullVersion(r.version)
+	if err != nil {
+		return err
+	}
+	r.lint.state.version = version
+	r.trial.Paths, r.trial.Values, r.trial.Namespace = r.lint.paths, r.values, cmp.Or(r.lint.state.namespace, "default")
+	r.trial.Sandbox = try.Sandbox{Containers: r.containers != nil, Egress: r.nodes.Egress, Placeholders: len(r.lint.secrets) > 0}
+	r.trial.Options, err = r.lint.expandOptions()
+	r.trial.Linter = linter.Linter{Release: version, Now: time.Now(), ImageMirrors: r.nodes.Mirrors}
+	return err
+}
+
+// makeWritable creates a directory, and returns an error unless files can be created in it.
+func makeWritable(dir string) error {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	probe, err := os.CreateTemp(dir, ".refloat-")
+	if err != nil {
+		return fmt.Errorf("cannot write to %s: %w", dir, errors.Unwrap(err))
+	}
+	return errors.Join(probe.Close(), os.Remove(probe.Name()))
+}
+
+// finish writes the reports, prints the verdicts and returns the exit code.
+func (r *tryCall) finish() error {
+	if err := r.writeReports(); err != nil {
+		r.Say("the reports could not be written: %v", err)
+	}
+	r.Say("")
+	out := r.Out
+	if r.output != "github" { // that format has commands of its own, and escapes their text
+		out = cli.Inert{Writer: out}
+	}
+	if err := r.printVerdicts(out); err != nil {
+		return err
+	}
+	return cli.Verdict(
+		slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Failed),
+		slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Incomplete),
+	)
+}
+
+func (r *tryCall) printVerdicts(out io.Writer) error {
+	if r.explain && r.output == "json" {
+		return ci.Explained(out, r.trial.Clusters, r.trial.Account)
+	}
+	if r.explain {
+		if err := ci.Account(out, r.trial.Account); err != nil {
+			return err
+		}
+	}
+	return tryOutputs[r.output](out, r.trial.Clusters)
+}
+
+func (r *tryCall) writeReports() error {
+	if r.reportDir == "" {
+		return nil
+	}
+	files, err := ci.Files(r.trial.Clusters, release.Version())
+	err = cmp.Or(err, os.MkdirAll(r.reportDir, 0o700))
+	for name, content := range files {
+		err = cmp.Or(err, cli.WriteWhole(filepath.Join(r.reportDir, name), content))
+	}
+	if err == nil {
+		r.Say("reports: %s", r.reportDir)
+	}
+	return err
+}

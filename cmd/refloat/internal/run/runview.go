@@ -1,0 +1,108 @@
+package run
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/report/progress"
+)
+
+// runView prints a run line by line: one line for each finished phase, and one for the current
+// state. A terminal updates the latter in place. In a log it is only repeated from time to time.
+type runView struct {
+	w        io.Writer
+	smart    bool
+	finished int    // finished phases that were printed
+	begun    int    // started phases that were printed, without a terminal
+	last     string // the line with the current state
+	painted  bool
+	ended    bool
+	beaten   string // the last line that was repeated
+	quiet    int    // heartbeats since
+	lastErr  string // the last error that was printed
+	standing string // the last known state of the run, for the last sentence
+	// phasesOnly leaves the result to the caller.
+	phasesOnly bool
+	// omitted is removed from the messages of phases.
+	omitted string
+}
+
+func newRunView(w io.Writer, smart bool) *runView {
+	return &runView{w: w, smart: smart, standing: "no status yet"}
+}
+
+// show prints the changes since the last call, and reports whether the run has finished.
+func (v *runView) show(run *v1beta1.RecoveryRun) bool {
+	phases := run.Status.Phases
+	for ; v.finished < len(phases) && phases[v.finished].FinishedAt != nil; v.finished++ {
+		phase := phases[v.finished]
+		phase.Message = strings.ReplaceAll(phase.Message, v.omitted, "")
+		v.line(progress.Phase(phase, run))
+	}
+	v.begun = max(v.begun, v.finished)
+	v.last, v.standing = progress.Current(run), progress.Standing(run)
+	switch {
+	case run.Status.FinishedAt != nil:
+		if !v.ended && !v.phasesOnly {
+			v.ended = true
+			for _, owner := range run.Status.GitOpsOwners {
+				v.line(fmt.Sprintf("  %s %s", recovery.OwnerRef(owner), owner.Outcome))
+			}
+			if d := run.Status.Data; d != nil {
+				v.line("  data: " + string(report.Printable([]byte(d.Summary))))
+			}
+			v.line(progress.Outcome(run))
+		}
+	case v.smart:
+		cli.Paint(v.w, v.last)
+		v.painted = true
+	case v.begun < len(phases):
+		v.begun = len(phases)
+		v.line(v.last)
+	}
+	return run.Status.FinishedAt != nil
+}
+
+// quietBeats is after how many heartbeats an unchanged line is repeated.
+const quietBeats = 6
+
+// beat repeats the current state in a log: immediately when it has changed, and rarely when not.
+func (v *runView) beat() {
+	if v.smart || v.last == "" || v.ended {
+		return
+	}
+	if v.last == v.beaten && v.quiet < quietBeats {
+		v.quiet++
+		return
+	}
+	v.beaten, v.quiet = v.last, 0
+	v.line(v.last)
+}
+
+// seen reports whether anything was printed.
+func (v *runView) seen() bool { return v.last != "" }
+
+// trouble prints once that the management cluster does not answer.
+func (v *runView) trouble(err error) {
+	if text := err.Error(); text != v.lastErr {
+		v.lastErr = text
+		v.line("… " + text + "; trying again. The run continues")
+	}
+}
+
+func (v *runView) line(s string) {
+	v.erase()
+	fmt.Fprintln(v.w, s)
+}
+
+func (v *runView) erase() {
+	if v.painted {
+		cli.Paint(v.w, "")
+		v.painted = false
+	}
+}
