@@ -83,7 +83,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		Named("check").
 		Watches(&v1beta1.RecoveryPlan{}, r.debounced(),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
-		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(r.primariesOf),
+		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(r.affectedBy),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1beta1.RecoveryRun{}, r.debounced(), builder.WithPredicates(ends)).
 		WatchesRawSource(&r.news.trigger).
@@ -122,13 +122,20 @@ func (r *Reconciler) debounced() handler.EventHandler {
 	})
 }
 
-// primariesOf maps a plan to those for which its cluster is active. Their status has its name, which may be new.
-func (r *Reconciler) primariesOf(ctx context.Context, o client.Object) (requests []reconcile.Request) {
-	standby, linked := o.(*v1beta1.RecoveryPlan), &v1beta1.RecoveryPlanList{}
-	// After an error, their next check finds the name.
-	_ = r.news.plans.List(ctx, linked, client.InNamespace(standby.Namespace), queue.PlansLinked(), client.UnsafeDisableDeepCopy)
-	for _, plan := range linked.Items {
-		if active := plan.Status.Active; active != nil && active.Cluster == standby.Spec.Cluster.Name {
+// affectedBy maps a plan to those whose status.active can change with it. The primaries of a standby have its name, which
+// may be new. A renamed primary gets that status only when its former plan is deleted.
+func (r *Reconciler) affectedBy(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+	changed, plans := o.(*v1beta1.RecoveryPlan), &v1beta1.RecoveryPlanList{}
+	options := []client.ListOption{client.InNamespace(changed.Namespace), client.UnsafeDisableDeepCopy}
+	failedOver := changed.Status.Active != nil
+	if !failedOver {
+		options = append(options, queue.PlansLinked())
+	}
+	_ = r.news.plans.List(ctx, plans, options...) // after an error, their next check does the same
+	for _, plan := range plans.Items {
+		primary := plan.Status.Active != nil && plan.Status.Active.Cluster == changed.Spec.Cluster.Name
+		renamed := failedOver && plan.Name != changed.Name && plan.Spec.Cluster.Name == changed.Spec.Cluster.Name
+		if primary || renamed {
 			requests = append(requests, reconcile.Request{NamespacedName: planOf(&plan)})
 		}
 	}

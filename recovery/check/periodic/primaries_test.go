@@ -31,7 +31,23 @@ func TestStandbyWakesOnlyItsPrimary(t *testing.T) {
 	r.news.plans = allPlans{items: []v1beta1.RecoveryPlan{
 		standby, plan("primary", &v1beta1.ActiveStatus{Cluster: "spare"}), plan("other", &v1beta1.ActiveStatus{Cluster: "far"}),
 	}}
-	if woken := r.primariesOf(t.Context(), &standby); len(woken) != 1 || woken[0].Name != "primary" {
+	if woken := r.affectedBy(t.Context(), &standby); len(woken) != 1 || woken[0].Name != "primary" {
+		t.Errorf("it wakes %v", woken)
+	}
+}
+
+func TestDeletedPrimaryWakesThePlanWithItsNewName(t *testing.T) {
+	plan := func(name, cluster string) v1beta1.RecoveryPlan {
+		return v1beta1.RecoveryPlan{
+			ObjectMeta: metav1.ObjectMeta{Name: name},
+			Spec:       v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}},
+		}
+	}
+	deleted := plan("old", "prod")
+	deleted.Status.Active = &v1beta1.ActiveStatus{Cluster: "spare"}
+	r := &Reconciler{}
+	r.news.plans = allPlans{items: []v1beta1.RecoveryPlan{plan("renamed", "prod"), plan("standby", "spare")}}
+	if woken := r.affectedBy(t.Context(), &deleted); len(woken) != 1 || woken[0].Name != "renamed" {
 		t.Errorf("it wakes %v", woken)
 	}
 }
