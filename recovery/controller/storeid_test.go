@@ -208,6 +208,38 @@ func TestClusterWithAnotherNameKeepsItsSecrets(t *testing.T) {
 	}
 }
 
+func TestClusterWithAnotherNameMissesItsSecrets(t *testing.T) {
+	w := keptAndDown(t)
+	w.assumeRole = nil
+	w.replace()
+	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name, s.Cluster.NameInGit = "next", "dev" })
+	w.must(errors.Join(os.RemoveAll(w.dir), os.Mkdir(w.dir, 0o700)))
+	const says = "has lost its copy of Secret shop/state"
+	if v := w.checked("plan"); !strings.Contains(fmt.Sprint(v.Blocking()), says) {
+		t.Errorf("refloat check says %v", v.Findings)
+	}
+	w.failsWith(w.start("morning", v1beta1.OperationRebuild, nil), v1beta1.ReasonSecretsNotKept, says)
+}
+
+// TestRestoreOfARenamedPlan follows the advice for a lost record when all points still have the old name of the plan.
+func TestRestoreOfARenamedPlan(t *testing.T) {
+	for _, name := range []string{"renamed", "plan"} {
+		w := keptAndDown(t)
+		ofRenamed := w.secondPlan("renamed", func(*v1beta1.RecoveryPlanSpec) {})
+		w.loseManagement()
+		w.must(w.restore(w.newestPointOf(name)))
+		plans := &v1beta1.RecoveryPlanList{}
+		w.must(w.store.Store.List(t.Context(), plans))
+		if len(plans.Items) != 1 {
+			t.Fatalf("refloat cluster restore %s: the cluster has %d plans", name, len(plans.Items))
+		}
+		w.succeeds(w.start("morning", v1beta1.OperationRebuild, ofRenamed))
+		if !w.gotKeptSecret() {
+			t.Errorf("refloat cluster restore %s: the cluster got %+v", name, w.engine.secrets)
+		}
+	}
+}
+
 // asRoot returns the client of a user who may write neither records nor Secrets. The controller answers its requests at once.
 func (w *world) asRoot() client.WithWatch {
 	answering := &requests{Access: w.r.Access, engine: w.r.Engine, points: w.r.Points.Points}
@@ -230,9 +262,11 @@ func (w *world) asRoot() client.WithWatch {
 }
 
 // newestPoint returns the point that refloat cluster restore chooses.
-func (w *world) newestPoint() *point.Point {
-	q := point.Query{Plan: requestFor("plan").NamespacedName, Newest: true}
-	clusters, err := w.r.Points.Points.Clusters(w.t.Context(), q)
+func (w *world) newestPoint() *point.Point { return w.newestPointOf("plan") }
+
+func (w *world) newestPointOf(plan string) *point.Point {
+	q := point.Query{Plan: requestFor(plan).NamespacedName, Newest: true}
+	clusters, err := request.StoredClusters(w.t.Context(), w.asRoot(), w.r.Points.Points, q)
 	w.must(err)
 	q.ID = clusters[0].ID
 	p, _, err := w.r.Points.Points.Choose(w.t.Context(), q)
@@ -241,7 +275,8 @@ func (w *world) newestPoint() *point.Point {
 }
 
 func (w *world) restore(p *point.Point) error {
-	return request.Restore(w.t.Context(), w.asRoot(), w.r.Points.Points, p, func(string) {})
+	_, err := request.Restore(w.t.Context(), w.asRoot(), w.r.Points.Points, p, func(string) {})
+	return err
 }
 
 // loseManagement deletes the plan and all records.

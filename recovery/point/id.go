@@ -49,16 +49,18 @@ func (l *Library) OnlyOfNamesake(ctx context.Context, id ID, namespace, formerNa
 	return len(names) > 0 && !own, err
 }
 
-// Clusters returns the newest point that a query allows of each cluster that its plan has had, the newest first. It ignores
-// the ID of the query, so it is only for holders of the key, who can read everything anyway. It fails if there is none.
-func (l *Library) Clusters(ctx context.Context, q Query) (found []Entry, err error) {
+// Clusters returns the newest point that a query allows of each cluster that its plan has had, the newest first. If the
+// plan's cluster is given, points from before a rename of the plan count, too. It ignores the ID of the query, so it is only for
+// holders of the key, who can read everything anyway. It fails if there is none.
+func (l *Library) Clusters(ctx context.Context, q Query, cluster string) (found []Entry, err error) {
 	entries, err := l.list(ctx, pointPrefix)
 	slices.SortFunc(entries, func(a, b Entry) int { return b.Time.Compare(a.Time) })
 	var unreadable error
 	for _, e := range entries {
 		unreadable = cmp.Or(unreadable, e.Err)
 		known := slices.ContainsFunc(found, func(newer Entry) bool { return newer.ID == e.ID })
-		if e.plan == q.Plan && q.Allows(e) && !known {
+		ofPlan := e.plan == q.Plan || path.Dir(string(e.ID)) == q.Plan.Namespace+"/"+cluster
+		if ofPlan && q.Allows(e) && !known {
 			found = append(found, e)
 		}
 	}

@@ -57,10 +57,10 @@ func (k Keeper) RecordOf(ctx context.Context, plan types.NamespacedName, spec v1
 	return record.Spec, err
 }
 
-// inherit gives a record without an identity in the store that of another one.
+// inherit gives a record without an identity in the store that of another one, and what the store must have for it.
 func inherit(record *v1beta1.ClusterRecordSpec, from v1beta1.ClusterRecordSpec) {
 	if record.StoreID == "" {
-		record.StoreID, record.CAKeysSavedAt = from.StoreID, from.CAKeysSavedAt
+		record.StoreID, record.KeptSecrets, record.CAKeysSavedAt = from.StoreID, from.KeptSecrets, from.CAKeysSavedAt
 	}
 }
 

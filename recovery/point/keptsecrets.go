@@ -75,11 +75,12 @@ func (k Keeper) KeptSecrets(ctx context.Context, scope recovery.Scope) ([]corev1
 	var all []corev1.Secret
 	var lost error
 	for _, cluster := range slices.Compact([]string{scope.Old.Cluster, scope.Cluster}) {
-		q, err := k.Query(ctx, scope.SideOf(cluster))
+		side := scope.SideOf(cluster)
+		q, err := k.Query(ctx, side)
 		if err != nil {
 			return nil, err
 		}
-		record, err := k.ClusterRecord(ctx, scope.Namespace, cluster)
+		record, err := k.RecordOf(ctx, side.Key(), side.Spec)
 		if err != nil {
 			return nil, err
 		}

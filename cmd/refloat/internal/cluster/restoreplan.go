@@ -73,9 +73,9 @@ func restorePlan(ctx context.Context, env cli.Env, points *point.Library, name s
 	if selector != nil {
 		q.PointSelector = *selector
 	}
-	clusters, err := points.Clusters(ctx, q)
+	clusters, err := request.StoredClusters(ctx, c, points, q)
 	if err != nil {
-		return err
+		return cli.Explain(err, "restore plan "+name)
 	}
 	q.ID = clusters[0].ID
 	for _, earlier := range clusters[1:] {
@@ -90,8 +90,8 @@ func restorePlan(ctx context.Context, env cli.Env, points *point.Library, name s
 		env.Say("warning: a newer recovery point was passed over: %v", skipped)
 	}
 	env.Say("recovery point %s has plan %s as of %s", p.Name, p.Plan.Name, text.Timestamp(p.Time))
-	name = p.Plan.Name // the plan may have been renamed since
-	if err := request.Restore(ctx, c, points, p, func(line string) { env.Print("%s", line) }); err != nil {
+	restored, err := request.Restore(ctx, c, points, p, func(line string) { env.Print("%s", line) })
+	if err != nil {
 		return cli.Explain(err, "restore plan "+name)
 	}
 	from := "--last-verified"
@@ -100,6 +100,6 @@ func restorePlan(ctx context.Context, env cli.Env, points *point.Library, name s
 	}
 	env.Say("make sure that the old cluster %s is gone, because a new one takes over its cloud resources. "+
 		"A point does not know of failovers, so also make sure that no standby serves in its place. "+
-		"Then: refloat rebuild %s -n %s %s", p.Spec.Cluster.Name, name, namespace, from)
+		"Then: refloat rebuild %s -n %s %s", p.Spec.Cluster.Name, restored, namespace, from)
 	return nil
 }
