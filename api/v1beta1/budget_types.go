@@ -15,7 +15,6 @@ import (
 // +kubebuilder:printcolumn:name="Clusters",type=integer,JSONPath=`.status.clusters`
 // +kubebuilder:printcolumn:name="Down",type=integer,JSONPath=`.status.down`
 // +kubebuilder:printcolumn:name="Max down",type=string,JSONPath=`.spec.maxDown`
-// +kubebuilder:printcolumn:name="Last hour",type=integer,JSONPath=`.status.lastHour`
 // +kubebuilder:printcolumn:name="Max per hour",type=integer,JSONPath=`.spec.maxPerHour`
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
@@ -101,11 +100,6 @@ type TeardownBudgetStatus struct {
 	//
 	// +optional
 	Down int32 `json:"down"`
-	// LastHour is the number of clusters that were deleted within the last hour or are about to be
-	// deleted.
-	//
-	// +optional
-	LastHour int32 `json:"lastHour"`
 	// Slots are the runs that use the budget. A run takes a slot before it changes its cluster.
 	//
 	// +optional

@@ -98,8 +98,7 @@ type Expiry struct {
 	Blocks bool `json:"blocks,omitempty"`
 }
 
-// Volumes names the claims and databases of a commit, apart from those that are marked as disposable. In a
-// long list, the last entry counts the rest.
+// Volumes names the claims and databases of a commit, apart from those that are marked as disposable.
 type Volumes struct {
 	// Restored are those that get their data from a backup, an archive or another database.
 	//
@@ -115,6 +114,10 @@ type Volumes struct {
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=400
 	Empty []string `json:"empty,omitempty"`
+	// Unlisted is the number of those that do not fit into these lists.
+	//
+	// +optional
+	Unlisted int32 `json:"unlisted,omitempty"`
 }
 
 // PublishedNames are DNS names, and the owner IDs under which a cluster publishes them.

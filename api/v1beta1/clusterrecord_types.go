@@ -207,7 +207,7 @@ type FailedCommit struct {
 	// Digest identifies the manifests of the commit. Another commit can have the same.
 	//
 	// +optional
-	// +kubebuilder:validation:MaxLength=129
+	// +kubebuilder:validation:MaxLength=64
 	Digest string `json:"digest,omitempty"`
 	// Run that failed.
 	//
@@ -252,6 +252,11 @@ type RebuiltCluster struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Digest string `json:"digest,omitempty"`
+	// ClusterDigest is the SHA-256 of the Cluster API manifests among them.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	ClusterDigest string `json:"clusterDigest,omitempty"`
 	// PlanUID is the UID of the plan that the run used.
 	//
 	// +required

@@ -67,17 +67,11 @@ type PinnedInputs struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=64
 	ClusterDigest string `json:"clusterDigest"`
-	// ReplacedDigest is the first RenderDigest, if the commit rendered differently after a restart
-	// of Refloat, for example after an upgrade, and the run continued with the new manifests.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	ReplacedDigest string `json:"replacedDigest,omitempty"`
-	// RebuildDigest identifies the manifests that a rebuild would use. It is the same for a drill
+	// RebuildDigest is the SHA-256 of the manifests that a rebuild would use. It is the same for a drill
 	// and a rebuild of the same manifests.
 	//
 	// +optional
-	// +kubebuilder:validation:MaxLength=129
+	// +kubebuilder:validation:MaxLength=64
 	RebuildDigest string `json:"rebuildDigest,omitempty"`
 	// FrozenSecret is the name of a Secret with random values that charts generated, such as
 	// passwords. With it, they stay the same after a restart. It is empty if there are none.

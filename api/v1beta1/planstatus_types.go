@@ -111,15 +111,23 @@ type LastRun struct {
 	//
 	// +optional
 	RecoveryTime metav1.Duration `json:"recoveryTime,omitzero"`
-	// LostWrites is status.data.lostWrites of the run, or "unknown". It is empty if the run restored no data.
+	// Restored is true if the run restored data.
 	//
 	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	LostWrites string `json:"lostWrites,omitempty"`
+	Restored bool `json:"restored,omitempty"`
+	// LostWrites is the measured RPO of that restore. It is not set if that is unknown.
+	//
+	// +optional
+	LostWrites *metav1.Duration `json:"lostWrites,omitempty"`
 	// FinishedAt is when the run ended.
 	//
 	// +required
 	FinishedAt metav1.Time `json:"finishedAt"`
+}
+
+// Data returns what the summary has of status.data of the run.
+func (r *LastRun) Data() *DataRecord {
+	return &DataRecord{Restored: r.Restored, LostWrites: r.LostWrites}
 }
 
 // ListedPoints is the limit of RecoveryPlanStatus.Points.

@@ -65,6 +65,9 @@ const (
 	ConditionReportStored = "ReportStored"
 	// ConditionFromPoint is True if the run uses a recovery point instead of Git. Otherwise it is not set.
 	ConditionFromPoint = "FromRecoveryPoint"
+	// ConditionRenderChanged is True if the commit rendered differently after a restart of Refloat, for example after
+	// an upgrade, and the run continued with the new manifests. Otherwise it is not set.
+	ConditionRenderChanged = "RenderChanged"
 	// ConditionPointStored of a verified run says whether it stored a recovery point.
 	ConditionPointStored = "RecoveryPointStored"
 	// ConditionFenced of a failover is True when the old cluster is stopped.

@@ -175,10 +175,6 @@ type VerificationSummary struct {
 	//
 	// +required
 	Matched int32 `json:"matched"`
-	// NotProvable is the number of objects whose health cannot be shown, for example on simulated nodes.
-	//
-	// +required
-	NotProvable int32 `json:"notProvable"`
 	// Skipped is the number of objects that need not exist, by a rule in the repository.
 	//
 	// +optional

@@ -1518,6 +1518,11 @@ func (in *KnownKind) DeepCopy() *KnownKind {
 func (in *LastRun) DeepCopyInto(out *LastRun) {
 	*out = *in
 	out.RecoveryTime = in.RecoveryTime
+	if in.LostWrites != nil {
+		in, out := &in.LostWrites, &out.LostWrites
+		*out = new(v1.Duration)
+		**out = **in
+	}
 	in.FinishedAt.DeepCopyInto(&out.FinishedAt)
 }
 

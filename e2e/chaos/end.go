@@ -190,6 +190,7 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"status", "epoch"}, {"status", "pinned", "clusterDigest"},
 		{"status", "phase"}, {"status", "reportBytes"},
 		{"spec", "incarnation", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"spec", "failedCommit", "digest"},
+		{"spec", "incarnation", "rebuilt", "clusterDigest"},
 		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", keys.AnnotationEpoch},
 		{"metadata", "annotations", keys.AnnotationObjects}, // it lists UIDs
 		{"spec", "requests"}, {"spec", "storeID"}, // they have digests of UIDs

@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
@@ -36,7 +37,8 @@ const (
 func (s *site) parseTemplates() (*template.Template, error) {
 	return template.New("").Funcs(template.FuncMap{
 		"when": status.When, "ago": status.Ago, "took": status.Took, "count": text.Count, "line": text.Line,
-		"sentence": sentence, "lower": lower, "join": strings.Join, "root": func() string { return s.root },
+		"lostWrites": recovery.LostWrites,
+		"sentence":   sentence, "lower": lower, "join": strings.Join, "root": func() string { return s.root },
 	}).ParseFS(files, "templates/*.tmpl")
 }
 

@@ -174,15 +174,17 @@ func dataProtected(ctx context.Context, s *Subject) []Finding {
 
 // volumesOf returns what a rebuild from the manifests does with their claims and databases.
 func volumesOf(m *rendering.Result) *v1beta1.Volumes {
-	listed := func(names []string) []string {
-		const maxListed, maxName = 31, 400
-		for i, name := range names {
-			names[i] = text.Line(m.Rendered.Scrub(name), maxName)
+	const maxListed, maxName = 32, 400
+	listed := func(names []string) (first []string) {
+		for _, name := range names[:min(len(names), maxListed)] {
+			first = append(first, text.Line(m.Rendered.Scrub(name), maxName))
 		}
-		return truncate(names, maxListed, "%d more")
+		return first
 	}
 	restored, empty := data.Restores(m.Rendered.Data, m.Rendered.State)
-	return &v1beta1.Volumes{Restored: listed(restored), Empty: listed(empty)}
+	v := &v1beta1.Volumes{Restored: listed(restored), Empty: listed(empty)}
+	v.Unlisted = int32(len(restored) + len(empty) - len(v.Restored) - len(v.Empty))
+	return v
 }
 
 // findConsequences finds what users have to know before they approve the run.

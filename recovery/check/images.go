@@ -93,7 +93,10 @@ func imagesPullable(ctx context.Context, s *Subject) []Finding {
 	answers := s.Images.Registries.Check(ctx, rendered.Images(secrets), query)
 	images.Explain(answers)
 	s.withImages = rendered.Checked(answers, policy)
-	rules := imageRules{warn: policy == v1beta1.ImagesWarn, otherNodes: otherNodes(known.Incarnation.Rebuilt, rendered.RebuildDigest)}
+	// If the Cluster API manifests changed since the cluster was created, the new nodes may have another architecture.
+	made := known.Incarnation.Rebuilt
+	otherNodes := made != nil && made.ClusterDigest != rendered.LiveDigest
+	rules := imageRules{warn: policy == v1beta1.ImagesWarn, otherNodes: otherNodes}
 	found := rules.judge(answers)
 	for i := range found {
 		found[i].Message = rendered.Scrub(found[i].Message)
@@ -119,17 +122,6 @@ func platforms(ctx context.Context, s *Subject) (all []images.Platform) {
 		}
 	}
 	return all
-}
-
-// otherNodes reports whether the Cluster API manifests changed since the cluster was created. The
-// new nodes may then have another architecture.
-func otherNodes(made *v1beta1.RebuiltCluster, rebuildDigest string) bool {
-	if made == nil {
-		return false
-	}
-	_, was, _ := strings.Cut(made.Digest, "/")
-	_, is, _ := strings.Cut(rebuildDigest, "/")
-	return was != is
 }
 
 // imageRules decide which images block a rebuild.

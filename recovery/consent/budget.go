@@ -89,12 +89,12 @@ func CountBudget(b *v1beta1.TeardownBudget, facts BudgetFacts, now time.Time) v1
 			s.Slots = append(s.Slots, slot)
 		}
 	}
-	s.Clusters, s.Down, s.LastHour = int32(len(facts.Clusters)), int32(len(down(s, facts, ""))), int32(len(withinHour(s, now)))
+	s.Clusters, s.Down = int32(len(facts.Clusters)), int32(len(down(s, facts, "")))
 	meta.SetStatusCondition(&s.Conditions, metav1.Condition{
 		Type:               v1beta1.ConditionReady,
 		Status:             metav1.ConditionTrue,
 		Reason:             v1beta1.ReasonAsExpected,
-		Message:            "the budget limits the runs of the selected plans",
+		Message:            "the budget counts " + text.Count(len(withinHour(s, now)), "deletion") + " within the last hour",
 		ObservedGeneration: b.Generation,
 		LastTransitionTime: metav1.NewTime(now),
 	})
@@ -262,7 +262,6 @@ func RecordSlot(b *v1beta1.TeardownBudget, run *v1beta1.RecoveryRun) {
 		UID:     run.UID,
 		Cluster: recovery.OutgoingSide(run).Cluster,
 	})
-	s.LastHour++
 }
 
 // EndSlot updates the slot of a finished run, and reports whether that was needed.

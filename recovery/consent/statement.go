@@ -136,8 +136,8 @@ func (s Statement) aboutVolumes() (lines []string) {
 		return []string{"Its volumes are not known, because the plan has not been checked. Without spec.data, all start empty."}
 	}
 	add := func(fate string, names []string) {
-		if len(names) > 0 {
-			lines = append(lines, fmt.Sprintf("These volumes %s: %s.", fate, strings.Join(names, ", ")))
+		if len(names) > 0 { // the count comes first, because a notification cuts a long list
+			lines = append(lines, fmt.Sprintf("These volumes %s (%d): %s.", fate, len(names), strings.Join(names, ", ")))
 		}
 	}
 	if s.Next != s.Cluster && s.Next != "" && ptr.Deref(s.Exists, true) {
@@ -150,7 +150,14 @@ func (s Statement) aboutVolumes() (lines []string) {
 	} else {
 		add("come from their newest backup or replica, so later writes are lost", s.Volumes.Restored)
 	}
-	if old := s.OldVolumes; old != nil {
+	if s.Volumes.Unlisted > 0 {
+		lines = append(lines, fmt.Sprintf("Other volumes are not listed here, and may get no data (%d).", s.Volumes.Unlisted))
+	}
+	switch old := s.OldVolumes; {
+	case old == nil:
+	case old.Unlisted > 0 || s.Volumes.Unlisted > 0:
+		lines = append(lines, "The clusters have too many volumes to compare them. Some may be only in the old cluster, and be lost with it.")
+	default:
 		next := slices.Concat(s.Volumes.Restored, s.Volumes.Empty)
 		gone := slices.DeleteFunc(slices.Concat(old.Restored, old.Empty), func(name string) bool { return slices.Contains(next, name) })
 		add("are only in the old cluster, and nothing replaces them", gone)

@@ -19,6 +19,9 @@ import (
 func TestEveryActionIsCarriedOut(t *testing.T) {
 	inTable := append(slices.Collect(maps.Keys(newWorld(t).r.actions)), recovery.Rest, recovery.Wait)
 	sameAsConstants(t, inTable, "../action.go")
+	if len(inTable) > 40 {
+		t.Errorf("there are %d actions, and there may be 40; background work is a job, which needs none", len(inTable))
+	}
 }
 
 func TestEveryJobIsCarriedOut(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 
 // TestApproverIsToldTheConsequences checks design rule 23 for a repository with one claim and no backups.
 func TestApproverIsToldTheConsequences(t *testing.T) {
-	const deleted, empty = "Cluster dev is deleted. This cannot be undone.", "start empty, because Refloat restores nothing for them: orders/db."
+	const deleted, empty = "Cluster dev is deleted. This cannot be undone.", "start empty, because Refloat restores nothing for them (1): orders/db."
 	for name, test := range map[string]struct {
 		operation v1beta1.Operation
 		warm      bool
@@ -28,7 +28,7 @@ func TestApproverIsToldTheConsequences(t *testing.T) {
 		"rebuild":      {v1beta1.OperationRebuild, false, []string{deleted, "A new cluster replaces it", empty}},
 		"cold standby": {v1beta1.OperationFailover, false, []string{deleted, "spare takes over, and has to be created first", "never been proven", empty}},
 		"warm standby and a hook": {v1beta1.OperationFailover, true, []string{
-			"hook stops cluster dev", "spare exists", "by run standby", "no data from the old cluster: orders/db",
+			"hook stops cluster dev", "spare exists", "by run standby", "no data from the old cluster (1): orders/db",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -75,10 +75,28 @@ func TestStatementNamesEachVolume(t *testing.T) {
 		Volumes:    &v1beta1.Volumes{Restored: []string{"shop/db"}},
 		OldVolumes: &v1beta1.Volumes{Restored: []string{"shop/db", "shop/files"}},
 	}
-	for lastBackup, want := range map[bool]string{false: "later writes are lost: shop/db.", true: "backed up first, and restored: shop/db."} {
+	for lastBackup, want := range map[bool]string{false: "later writes are lost (1): shop/db.", true: "backed up first, and restored (1): shop/db."} {
 		s.LastBackup = lastBackup
-		if got := fmt.Sprint(s.Lines()); !strings.Contains(got, want) || !strings.Contains(got, "nothing replaces them: shop/files.") {
+		if got := fmt.Sprint(s.Lines()); !strings.Contains(got, want) || !strings.Contains(got, "nothing replaces them (1): shop/files.") {
 			t.Errorf("the statement is %s", got)
 		}
+	}
+}
+
+// TestStatementWithManyVolumes checks that a list that was cut neither invents a loss nor hides one.
+func TestStatementWithManyVolumes(t *testing.T) {
+	s := consent.Statement{
+		Cluster: "eu", Fate: recovery.Deleted, Next: "us",
+		Volumes:    &v1beta1.Volumes{Restored: []string{"shop/a"}, Unlisted: 13},
+		OldVolumes: &v1beta1.Volumes{Restored: []string{"shop/b"}, Unlisted: 8},
+	}
+	got := fmt.Sprint(s.Lines())
+	for _, want := range []string{"may get no data (13).", "too many volumes to compare"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the statement lacks %q: %s", want, got)
+		}
+	}
+	if strings.Contains(got, "nothing replaces them") {
+		t.Errorf("shop/b can be among the unlisted volumes: %s", got)
 	}
 }

@@ -62,6 +62,9 @@ func TestDrillIsFrozenHarmless(t *testing.T) {
 	if rebuild.ClusterDigest == drill.ClusterDigest || rebuild.RebuildDigest != drill.RebuildDigest || rebuild.RebuildDigest != asIs.RebuildDigest {
 		t.Errorf("digests of the manifests: rebuild %s, drill %s, drill as it is %s", rebuild.RebuildDigest, drill.RebuildDigest, asIs.RebuildDigest)
 	}
+	if drill.LiveDigest != rebuild.ClusterDigest {
+		t.Errorf("a drill expects the cluster digest %s of a rebuild, which has %s", drill.LiveDigest, rebuild.ClusterDigest)
+	}
 	if kind := serviceType(rebuild.State) + " " + serviceType(drill.State); kind != "LoadBalancer ClusterIP" {
 		t.Errorf("types of the Service: %s", kind)
 	}

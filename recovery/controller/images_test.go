@@ -142,6 +142,10 @@ func TestImagesAreAskedFor(t *testing.T) {
 		"Blocker Images Pod shop/p2 needs…only for linux/arm64, not for linux/amd64",
 		"Blocker Images Pod shop/cache needs…docker.io/bitnami/ has been gone")
 
+	w.engine.clusterDigest = "with other nodes"
+	expect("other Cluster API manifests", -1, "Blocker Images Pod shop/cache needs", "Warning Images")
+	w.engine.clusterDigest = ""
+
 	setPolicy := func(policy v1beta1.ImagePolicy) {
 		plan := w.planned()
 		plan.Spec.Check.Images = policy

@@ -394,6 +394,10 @@ func TestRunDeletedMidway(t *testing.T) {
 	}
 }
 
+func renderChanged(run *v1beta1.RecoveryRun) bool {
+	return meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionRenderChanged)
+}
+
 // TestRenderChangedAfterCrash takes a run over that already created its cluster, when the commit
 // renders differently. The cluster has to come up all the same.
 func TestRenderChangedAfterCrash(t *testing.T) {
@@ -406,8 +410,8 @@ func TestRenderChangedAfterCrash(t *testing.T) {
 	w.engine.digest = "another"
 	w.store.HoldProvisioning("dev", "")
 	w.succeeds("run")
-	if p := w.run("run").Status.Pinned; p.RenderDigest != "another" || p.ReplacedDigest != "digest" {
-		t.Errorf("pinned digest %q, replaced %q", p.RenderDigest, p.ReplacedDigest)
+	if run := w.run("run"); run.Status.Pinned.RenderDigest != "another" || !renderChanged(run) {
+		t.Errorf("pinned digest %q, conditions %+v", run.Status.Pinned.RenderDigest, run.Status.Conditions)
 	}
 }
 

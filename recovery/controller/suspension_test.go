@@ -209,7 +209,7 @@ func TestUserChoosesAPoint(t *testing.T) {
 		name := w.start("run", v1beta1.OperationRebuild, lastVerified)
 		w.stopIn(name, v1beta1.PhaseProvision)
 		w.replace()
-		if p := w.succeeds(name).Status.Pinned; p.Suspension != nil || p.ReplacedDigest != "" || w.suspended() != nil {
+		if p := w.succeeds(name).Status.Pinned; p.Suspension != nil || renderChanged(w.run(name)) || w.suspended() != nil {
 			t.Errorf("the run pinned %+v", p)
 		}
 	})

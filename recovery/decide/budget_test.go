@@ -91,7 +91,8 @@ func TestSlotsAreReleased(t *testing.T) {
 		}
 		b := budgetOf(v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, test.slot)
 		s := consent.CountBudget(b, facts, test.now)
-		if (len(s.Slots) == 1) != test.kept || s.LastHour != test.hour || s.Down != test.down || s.Clusters != 2 || s.ObservedGeneration != 3 {
+		counted := strings.Contains(s.Conditions[0].Message, fmt.Sprintf("counts %d deletion", test.hour))
+		if (len(s.Slots) == 1) != test.kept || !counted || s.Down != test.down || s.Clusters != 2 || s.ObservedGeneration != 3 {
 			t.Errorf("%s: %+v", name, s)
 		}
 		if !meta.IsStatusConditionTrue(s.Conditions, v1beta1.ConditionReady) {
@@ -174,7 +175,7 @@ func TestOneSlotPerRun(t *testing.T) {
 		consent.RecordSlot(b, run)
 	}
 	want := []v1beta1.TeardownSlot{slotOf("a")}
-	if diff := cmp.Diff(want, b.Status.Slots); diff != "" || b.Status.LastHour != 1 {
+	if diff := cmp.Diff(want, b.Status.Slots); diff != "" {
 		t.Errorf("%s, %+v", diff, b.Status)
 	}
 	if w := consent.WeighBudget(b, run, factsOf(nil, run), t0); !w.Mine || w.Full != "" {

@@ -162,13 +162,14 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	r := &Rendered{
 		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Author: snapshot.Author, Read: read, Data: plan,
 		Origin: originOf(snapshot), SignedBy: snapshot.SignedBy, given: request.BootstrapSecrets,
-		Digest: state.Digest, ClusterDigest: digest, RebuildDigest: expanded.Digest + "/" + cluster.liveDigest,
+		Digest: state.Digest, ClusterDigest: digest, LiveDigest: cluster.liveDigest,
 		Cluster: made, Live: cluster.Live, Directories: directories,
 		State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: graph.waves, BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
 		Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
 		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: suspended, Makers: expanded.Makers,
 	}
+	r.RebuildDigest = fmt.Sprintf("%x", sha256.Sum256([]byte(expanded.Digest+cluster.liveDigest)))
 	if request.Replay == nil {
 		r.Logins = expanded.Logins
 	}

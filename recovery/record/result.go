@@ -111,8 +111,14 @@ func addTarget(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
 	}
 	pinned := run.Status.Pinned
 	known.Rebuilt = &v1beta1.RebuiltCluster{
-		Commit: pinned.Commit, Digest: pinned.RebuildDigest, PlanUID: pinned.PlanUID, PlanGeneration: pinned.PlanGeneration,
-		Scheduled: run.Spec.Schedule != nil, At: metav1.NewTime(recoveredAt.Time).Rfc3339Copy(), Point: pinned.Point,
+		Commit:         pinned.Commit,
+		Digest:         pinned.RebuildDigest,
+		ClusterDigest:  pinned.ClusterDigest,
+		PlanUID:        pinned.PlanUID,
+		PlanGeneration: pinned.PlanGeneration,
+		Scheduled:      run.Spec.Schedule != nil,
+		Point:          pinned.Point,
+		At:             metav1.NewTime(recoveredAt.Time).Rfc3339Copy(),
 	}
 }
 

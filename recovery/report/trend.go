@@ -25,7 +25,7 @@ type Past struct {
 	Phases              []PhaseTime `json:"phases,omitempty"`
 	ObjectiveSeconds    float64     `json:"objectiveSeconds,omitempty"`
 	ObjectiveMet        bool        `json:"objectiveMet,omitempty"`
-	// LostWrites is as in v1beta1.LastRun. DataTooOld is true if that missed its objective.
+	// LostWrites is the result of recovery.LostWrites. DataTooOld is true if that missed its objective.
 	LostWrites string `json:"lostWrites,omitempty"`
 	DataTooOld bool   `json:"dataTooOld,omitempty"`
 }

@@ -52,8 +52,8 @@ func TestShortestNight(t *testing.T) {
 func TestTableShowsBadNews(t *testing.T) {
 	morning := time.Date(2026, time.December, 1, 8, 0, 0, 0, time.UTC)
 	slow := &v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{
-		RecoveredAt: new(metav1.NewMicroTime(morning.Add(2 * time.Second))), Verification: &v1beta1.VerificationSummary{Matched: 9, NotProvable: 2},
-		Pinned: &v1beta1.PinnedInputs{Objects: 9},
+		RecoveredAt: new(metav1.NewMicroTime(morning.Add(2 * time.Second))),
+		Conditions:  []metav1.Condition{{Type: v1beta1.ConditionVerified, Message: "9 of 9 objects match, 2 not provable"}},
 	}}
 	failed := &v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{Failure: &v1beta1.Failure{Phase: v1beta1.PhaseWaves, Reason: "TimedOut"}}}
 	var out strings.Builder

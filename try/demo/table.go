@@ -29,12 +29,8 @@ func (r Result) summary() string {
 		return fmt.Sprintf("failed in %s: %s", s.Failure.Phase, s.Failure.Reason)
 	}
 	var parts []string
-	if v := s.Verification; v != nil {
-		matches := fmt.Sprintf("%d of %d objects match", v.Matched, s.Pinned.Objects)
-		if v.NotProvable > 0 {
-			matches += fmt.Sprintf(", %d not provable", v.NotProvable)
-		}
-		parts = append(parts, matches)
+	if verified := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionVerified); verified != nil {
+		parts = append(parts, verified.Message)
 	}
 	if r.Remark != "" {
 		parts = append(parts, r.Remark)

@@ -198,7 +198,7 @@ spec:
                   digest:
                     description: Digest identifies the manifests of the commit. Another
                       commit can have the same.
-                    maxLength: 129
+                    maxLength: 64
                     type: string
                   finishedAt:
                     description: FinishedAt is when the run ended.
@@ -302,6 +302,11 @@ spec:
                       at:
                         description: At is when the cluster was verified.
                         format: date-time
+                        type: string
+                      clusterDigest:
+                        description: ClusterDigest is the SHA-256 of the Cluster API
+                          manifests among them.
+                        maxLength: 64
                         type: string
                       commit:
                         description: Commit that the cluster was created from.

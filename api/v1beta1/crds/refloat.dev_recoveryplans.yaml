@@ -1781,6 +1781,11 @@ spec:
                         maxItems: 32
                         type: array
                         x-kubernetes-list-type: atomic
+                      unlisted:
+                        description: Unlisted is the number of those that do not fit
+                          into these lists.
+                        format: int32
+                        type: integer
                     type: object
                 type: object
               compromise:
@@ -1879,9 +1884,8 @@ spec:
                       format: date-time
                       type: string
                     lostWrites:
-                      description: LostWrites is status.data.lostWrites of the run,
-                        or "unknown". It is empty if the run restored no data.
-                      maxLength: 64
+                      description: LostWrites is the measured RPO of that restore.
+                        It is not set if that is unknown.
                       type: string
                     name:
                       description: Name of the run.
@@ -1910,6 +1914,9 @@ spec:
                       description: RecoveryTime is how long the run took to recover
                         the cluster, if it did.
                       type: string
+                    restored:
+                      description: Restored is true if the run restored data.
+                      type: boolean
                     result:
                       description: Result is Succeeded, Failed or, for a drill, Interrupted.
                       maxLength: 32

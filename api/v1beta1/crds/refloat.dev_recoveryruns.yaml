@@ -1118,9 +1118,9 @@ spec:
                     type: string
                   rebuildDigest:
                     description: |-
-                      RebuildDigest identifies the manifests that a rebuild would use. It is the same for a drill
+                      RebuildDigest is the SHA-256 of the manifests that a rebuild would use. It is the same for a drill
                       and a rebuild of the same manifests.
-                    maxLength: 129
+                    maxLength: 64
                     type: string
                   ref:
                     description: Ref that pointed to the commit. The report says where
@@ -1129,12 +1129,6 @@ spec:
                     type: string
                   renderDigest:
                     description: RenderDigest is the SHA-256 of the rendered workloads.
-                    maxLength: 64
-                    type: string
-                  replacedDigest:
-                    description: |-
-                      ReplacedDigest is the first RenderDigest, if the commit rendered differently after a restart
-                      of Refloat, for example after an upgrade, and the run continued with the new manifests.
                     maxLength: 64
                     type: string
                   sources:
@@ -1331,11 +1325,6 @@ spec:
                       that exist with all rendered fields.
                     format: int32
                     type: integer
-                  notProvable:
-                    description: NotProvable is the number of objects whose health
-                      cannot be shown, for example on simulated nodes.
-                    format: int32
-                    type: integer
                   skipped:
                     description: Skipped is the number of objects that need not exist,
                       by a rule in the repository.
@@ -1343,7 +1332,6 @@ spec:
                     type: integer
                 required:
                 - matched
-                - notProvable
                 type: object
               waiting:
                 description: Waiting is what the run is waiting for now.

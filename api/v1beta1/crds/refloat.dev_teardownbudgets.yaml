@@ -28,9 +28,6 @@ spec:
     - jsonPath: .spec.maxDown
       name: Max down
       type: string
-    - jsonPath: .status.lastHour
-      name: Last hour
-      type: integer
     - jsonPath: .spec.maxPerHour
       name: Max per hour
       type: integer
@@ -222,12 +219,6 @@ spec:
               down:
                 description: Down is how many of them do not work, or may be deleted
                   by a run at any moment.
-                format: int32
-                type: integer
-              lastHour:
-                description: |-
-                  LastHour is the number of clusters that were deleted within the last hour or are about to be
-                  deleted.
                 format: int32
                 type: integer
               observedGeneration:

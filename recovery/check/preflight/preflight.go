@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -232,11 +234,11 @@ func (j *Jobs) recordRender(ctx context.Context, o recovery.Observation) error {
 	if err != nil {
 		return err
 	}
-	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
+	message := fmt.Sprintf("commit %.12s renders differently since Refloat restarted; the run continues with the new manifests",
+		rendered.Commit)
+	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+		recovery.SetCondition(run, now, v1beta1.ConditionRenderChanged, metav1.ConditionTrue, v1beta1.ReasonRenderChanged, message)
 		p := run.Status.Pinned
-		if p.ReplacedDigest == "" {
-			p.ReplacedDigest = p.RenderDigest
-		}
 		if !rendering.ClusterCreated(run) {
 			p.ClusterDigest = rendered.ClusterDigest
 		}
@@ -247,8 +249,6 @@ func (j *Jobs) recordRender(ctx context.Context, o recovery.Observation) error {
 	if err != nil {
 		return err
 	}
-	j.Event(o.Run, v1beta1.ReasonWarning,
-		"commit %.12s renders differently since Refloat restarted; the run continues with the new manifests",
-		rendered.Commit)
+	j.Event(o.Run, v1beta1.ReasonWarning, "%s", message)
 	return nil
 }

@@ -86,7 +86,9 @@ func summaryOf(run *v1beta1.RecoveryRun) v1beta1.LastRun {
 	}
 	if took := recovery.RecoveryTime(run); took > 0 {
 		last.RecoveryTime.Duration = took.Round(100 * time.Millisecond)
-		last.LostWrites = recovery.LostWrites(run.Status.Data)
+		if data := run.Status.Data; data != nil {
+			last.Restored, last.LostWrites = data.Restored, data.LostWrites
+		}
 	}
 	return last
 }

@@ -82,11 +82,11 @@ func (c *Collector) collectLoss(ctx context.Context, to chan<- prometheus.Metric
 	for i := range plans.Items {
 		plan, seconds := &plans.Items[i], math.Inf(1) // an alert on any limit also fires for an unknown loss
 		last := plan.Status.LastProof()
-		if last == nil || last.LostWrites == "" {
+		if last == nil || !last.Restored {
 			continue
 		}
-		if lost, err := time.ParseDuration(last.LostWrites); err == nil {
-			seconds = lost.Seconds()
+		if last.LostWrites != nil {
+			seconds = last.LostWrites.Seconds()
 		}
 		to <- prometheus.MustNewConstMetric(lostWrites, prometheus.GaugeValue, seconds, plan.Namespace, plan.Name, string(last.Operation))
 	}

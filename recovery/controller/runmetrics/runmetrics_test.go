@@ -57,8 +57,13 @@ func TestAwaitingApproval(t *testing.T) {
 }
 
 func TestLostWrites(t *testing.T) {
-	for lost, want := range map[string]string{"": "", "0s": "0", "1h30m": "5400", "unknown": "+Inf"} {
-		plan := v1beta1.RecoveryPlan{Status: v1beta1.RecoveryPlanStatus{LastRuns: []v1beta1.LastRun{{Proves: true, LostWrites: lost}}}}
+	for want, last := range map[string]v1beta1.LastRun{
+		"":     {Proves: true},
+		"0":    {Proves: true, Restored: true, LostWrites: &metav1.Duration{}},
+		"5400": {Proves: true, Restored: true, LostWrites: &metav1.Duration{Duration: 90 * time.Minute}},
+		"+Inf": {Proves: true, Restored: true},
+	} {
+		plan := v1beta1.RecoveryPlan{Status: v1beta1.RecoveryPlanStatus{LastRuns: []v1beta1.LastRun{last}}}
 		registry := prometheus.NewPedanticRegistry()
 		registry.MustRegister(New(cached{plans: []v1beta1.RecoveryPlan{plan}}))
 		families, err := registry.Gather()
@@ -67,7 +72,7 @@ func TestLostWrites(t *testing.T) {
 			got += fmt.Sprint(family.GetMetric()[0].GetGauge().GetValue())
 		}
 		if err != nil || got != want {
-			t.Errorf("%q: got %q, %v, want %q", lost, got, err, want)
+			t.Errorf("%+v: got %q, %v, want %q", last, got, err, want)
 		}
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -37,7 +39,7 @@ func (r *Rebuilder) apply(ctx context.Context, a action.Attempt) (any, error) {
 	plan := run.Status.Pinned.Plan
 	limits := engine.ApplyLimits{
 		Timeout:   recovery.WaveTimeout(plan),
-		Inherited: run.Status.Retried != nil || run.Status.Pinned.ReplacedDigest != "",
+		Inherited: run.Status.Retried != nil || meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionRenderChanged),
 	}
 	target, err := r.OwnedTarget(ctx, a.Observation)
 	if err != nil {
@@ -148,9 +150,7 @@ func (r *Rebuilder) recordVerification(ctx context.Context, o recovery.Observati
 	var failure *v1beta1.Failure
 	err = r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		run.Status.Data = dataStatus(run, restored)
-		run.Status.Verification = &v1beta1.VerificationSummary{
-			Matched: int32(v.Matched), Skipped: int32(v.Skipped), NotProvable: int32(v.NotProvable),
-		}
+		run.Status.Verification = &v1beta1.VerificationSummary{Matched: int32(v.Matched), Skipped: int32(v.Skipped)}
 		switch objects := int(run.Status.Pinned.Objects); {
 		case v.Rendered != objects || !v.Matches():
 			failure = &v1beta1.Failure{Phase: v1beta1.PhaseVerify, Reason: v1beta1.ReasonNotMatching, Message: report.Mismatch(v, objects)}

@@ -117,7 +117,8 @@ func writeStatus(w io.Writer, clusters []status.Cluster, namespaces bool, now ti
 		}
 		if c.LastDrill != nil {
 			took = fmt.Sprintf("%s (%s)",
-				recovery.WithLoss(status.Took(c.RecoveryTime()), c.LastDrill.LostWrites), status.Ago(c.LastDrill.FinishedAt.Time, now))
+				recovery.WithLoss(status.Took(c.RecoveryTime()), recovery.LostWrites(c.LastDrill.Data())),
+				status.Ago(c.LastDrill.FinishedAt.Time, now))
 		}
 		rebuilt := cmp.Or(recoverable[c.Recoverable], "not known")
 		if e := c.RecoverableUntil; e != nil {
