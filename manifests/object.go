@@ -122,6 +122,9 @@ type Object struct {
 // ID returns the ID of the object.
 func (o Object) ID() ID { return IDOf(o.Unstructured) }
 
+// GroupKind returns the group and kind of the object.
+func (o Object) GroupKind() schema.GroupKind { return o.GroupVersionKind().GroupKind() }
+
 // Manager returns the field manager that applies the object.
 func (o Object) Manager() string {
 	if o.Rules != nil && o.Rules.Manager != "" {

@@ -291,7 +291,7 @@ func forDrill(options gitops.Options, now checked) gitops.Options {
 		exists[s.Namespace] = exists[s.Namespace] || s.Kind == "Secret" // a plan has no bootstrap ConfigMaps
 	}
 	for _, o := range now.Objects {
-		if ns := o.GetNamespace(); !exists[ns] && !builtin.Namespace(ns) && !isDefinition(o.ID().GroupKind()) {
+		if ns := o.GetNamespace(); !exists[ns] && !builtin.Namespace(ns) && !isDefinition(o.GroupKind()) {
 			exists[ns] = true
 			options.BootstrapSecrets = withSecret(options.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: ns, Name: "refloat-try"})
 		}

@@ -136,7 +136,7 @@ func overrides(objects []manifests.Object) (list []v1beta1.DrillOverride, omitte
 		}
 	}
 	for _, o := range objects {
-		gk := o.ID().GroupKind()
+		gk := o.GroupKind()
 		entry := v1beta1.DrillOverride{ObjectPattern: v1beta1.ObjectPattern{Group: gk.Group, Kind: gk.Kind}}
 		switch builtIn := builtin.Lookup(gk) != nil; {
 		case builtIn && slices.Contains(workloads, gk.Kind):

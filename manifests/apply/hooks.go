@@ -53,7 +53,7 @@ func supportsHook(object manifests.Object) bool {
 // works reports whether an object may do work that must not be repeated. A ServiceAccount or
 // ConfigMap does no work, and a Job of a later commit may need it again.
 func works(object manifests.Object) bool {
-	return !supportsHook(object) || builtin.Lookup(object.ID().GroupKind()) == nil
+	return !supportsHook(object) || builtin.Lookup(object.GroupKind()) == nil
 }
 
 // expires reports whether an object is a Job with a TTL.
@@ -107,7 +107,7 @@ func (r *retirement) recordAndDelete(ctx context.Context) error {
 		return r.client.Delete(ctx, r.resource, object.GetNamespace(), object.GetName(), r.uid)
 	})
 	if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) {
-		return fmt.Errorf("finished, but not deleted: %s", cluster.Explain(err, object.GroupVersionKind().GroupKind(), r.Confidential))
+		return fmt.Errorf("finished, but not deleted: %s", cluster.Explain(err, object.GroupKind(), r.Confidential))
 	}
 	return nil
 }

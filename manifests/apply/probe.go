@@ -17,7 +17,7 @@ type probed struct {
 }
 
 func isDefinition(o manifests.Object) bool {
-	return o.ID().GroupKind() == index.CRD
+	return o.GroupKind() == index.CRD
 }
 
 // probe checks whether the API server serves a kind after its definition is established.

@@ -31,7 +31,7 @@ func (e *backupError) Error() string { return e.message }
 // awaitBackup holds a Velero Restore back until its backup is known. Velero never
 // looks at a failed Restore again, and a restore cannot be undone. It checks no other objects.
 func (w *writer) awaitBackup(ctx context.Context, object manifests.Object) error {
-	if w.Simulated || object.GroupVersionKind().GroupKind() != (schema.GroupKind{Group: veleroGroup, Kind: "Restore"}) {
+	if w.Simulated || object.GroupKind() != (schema.GroupKind{Group: veleroGroup, Kind: "Restore"}) {
 		return nil
 	}
 	var backups []backup

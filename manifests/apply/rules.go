@@ -20,7 +20,7 @@ func rulesOf(o manifests.Object) *manifests.Rules {
 }
 
 func reboots(o manifests.Object) bool {
-	gk := o.ID().GroupKind()
+	gk := o.GroupKind()
 	return gk == openshift.MachineConfig || gk == openshift.MachineConfigPool
 }
 

@@ -36,7 +36,7 @@ func newTarget(g *order.Graph, o Options, client *cluster.Client) *target {
 		switch object := t.objects[i]; {
 		case isDefinition(object):
 			t.kinds.Announce(object.Unstructured)
-		case object.ID().GroupKind() == cluster.StorageClassKind.GroupKind():
+		case object.GroupKind() == cluster.StorageClassKind.GroupKind():
 			t.classes.Learn(object.Unstructured)
 		}
 	}

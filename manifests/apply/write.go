@@ -171,7 +171,7 @@ func (w *writer) lookup(ctx context.Context, gvk schema.GroupVersionKind) (clust
 // Foreign text: the API server has no cause of its own for an immutable field.
 func (w *writer) classifyError(a *answer, object manifests.Object) {
 	a.verdict = judge(a.err)
-	a.message = cluster.Explain(a.err, object.GroupVersionKind().GroupKind(), w.Confidential)
+	a.message = cluster.Explain(a.err, object.GroupKind(), w.Confidential)
 	if apierrors.IsInvalid(a.err) && strings.Contains(a.err.Error(), "immutable") {
 		a.message += "; Refloat does not delete objects to change them. Delete it, or set the value that it has"
 	}

@@ -93,7 +93,7 @@ func overridden(d *draft, i int, by *Override) {
 	switch {
 	case by.Action == Omit:
 		d.omit(i, byPlan, why)
-	case by.Action == Suspend && builtin.Lookup(o.ID().GroupKind()) == nil:
+	case by.Action == Suspend && builtin.Lookup(o.GroupKind()) == nil:
 		if d.set(i, true, "spec", "suspend") {
 			d.record(i, byPlan, "is suspended", why)
 		}

@@ -148,7 +148,7 @@ func withoutFlux(d *draft, units []manifests.Unit) {
 	}
 	all := made.Of(d.objects, units)
 	for i, o := range d.objects {
-		gk := o.ID().GroupKind()
+		gk := o.GroupKind()
 		defined := d.given.HasCRD(gk)
 		by, _ := all.Installer(gk.Group)
 		installerUntested := untested[by] || by.Kind == "FluxInstance" && untested[o.ID()]

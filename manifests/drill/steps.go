@@ -155,7 +155,7 @@ func filter(d *draft, i int, path kinds.Path, keep *kinds.DrillCondition) (lost 
 func input(d *draft, i int) kinds.DrillInput {
 	o := d.objects[i]
 	in := kinds.DrillInput{Object: o.Object, OpenEgress: d.o.OpenEgress, CloudIdentities: identities}
-	if crd, defined := d.given.Definition(o.ID().GroupKind()); defined && !crd.Generated {
+	if crd, defined := d.given.Definition(o.GroupKind()); defined && !crd.Generated {
 		for _, v := range nested.Maps(d.objects[crd.By.At].Object, "spec", "versions") {
 			if nested.String(v, "name") == o.GroupVersionKind().Version {
 				in.Schema = nested.Map(v, "schema", "openAPIV3Schema")

@@ -74,7 +74,7 @@ func withoutRealStorage(d *draft, pods []*workload) {
 	s := &storage{d, map[string]bool{}, map[string]bool{}}
 	s.realStorage()
 	for i, o := range s.objects {
-		if o.ID().GroupKind() == index.Claim && s.mine(i) && s.freed(nested.Map(s.edit(i), "spec")) {
+		if o.GroupKind() == index.Claim && s.mine(i) && s.freed(nested.Map(s.edit(i), "spec")) {
 			s.record(i, "Storage", "gets an empty volume", "the volume that it names is omitted")
 		}
 	}
@@ -88,7 +88,7 @@ func withoutRealStorage(d *draft, pods []*workload) {
 // realStorage omits volumes and storage classes that refer to existing storage.
 func (s *storage) realStorage() {
 	for i, o := range s.objects {
-		switch o.ID().GroupKind() {
+		switch o.GroupKind() {
 		case index.Volume:
 			if kind := ofOutside(nested.Map(o.Object, "spec")); kind != "" && s.mine(i) {
 				s.volumes[o.GetName()] = true

@@ -18,7 +18,7 @@ import (
 func SuspendGitOps(objects []manifests.Object, units []manifests.Unit, distrusted bool) (*Result, error) {
 	d := newDraft(objects, Options{})
 	for i, o := range objects {
-		switch facts := kinds.Of(o.ID().GroupKind()); {
+		switch facts := kinds.Of(o.GroupKind()); {
 		case facts.Suspend != nil:
 			suspendUntilRelease(d, i, facts.Suspend)
 		case facts.Deploys == "" || facts.Release != nil:

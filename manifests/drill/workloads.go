@@ -302,7 +302,7 @@ func (t *triage) accounts() {
 // the operator is stopped. An object of a kind without a drill rule must not have access to a store either.
 func (t *triage) armed(i int, unknown bool) string {
 	o := t.objects[i]
-	gk := o.ID().GroupKind()
+	gk := o.GroupKind()
 	if builtin.Lookup(gk) != nil || workloadOf(o, i) != nil {
 		return ""
 	}
@@ -373,14 +373,14 @@ func (t *triage) unanswered() {
 	for _, o := range t.objects {
 		for _, kind := range kinds.DefinedBy(o.Unstructured) {
 			for _, name := range names {
-				if t.stoppedControllers[name].Handles.Match(o.ID().GroupKind()) {
+				if t.stoppedControllers[name].Handles.Match(o.GroupKind()) {
 					made[kind.GroupKind] = name
 				}
 			}
 		}
 	}
 	for i, o := range t.objects {
-		gk := o.ID().GroupKind()
+		gk := o.GroupKind()
 		// No override keeps it, because the rules of the drill would not reach the objects that it creates.
 		if kinds.Of(gk).Restore != nil && !t.gone[i] {
 			t.omit(i, "Data", "it would create objects that the drill cannot make harmless")

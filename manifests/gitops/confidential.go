@@ -70,7 +70,7 @@ func (n notingFlux) Decrypter(provider string, keys map[string][]byte) (render.D
 func noteSecrets(into *redact.Texts, lists ...[]manifests.Object) {
 	for _, objects := range lists {
 		for _, o := range objects {
-			if o.ID().GroupKind().String() == "Secret" {
+			if o.GroupKind().String() == "Secret" {
 				into.AddSecret(o.Unstructured)
 			}
 		}

@@ -95,7 +95,7 @@ func builtByFlux(ctx context.Context, snap *source.Snapshot, paths []string, o r
 		return nil, failure
 	}
 	built, err := render.Kustomization(ctx, render.Target{Files: snap.FS, Dir: dir, Unit: dir}, render.Changes{Flux: &render.Flux{}}, o)
-	if err != nil || !slices.ContainsFunc(built.Objects, func(o manifests.Object) bool { return flux.Defines(o.ID().GroupKind()) }) {
+	if err != nil || !slices.ContainsFunc(built.Objects, func(o manifests.Object) bool { return flux.Defines(o.GroupKind()) }) {
 		return nil, failure
 	}
 	render.Place(built.Objects, func(manifests.Object) string { return o.PathNamespaces[paths[0]] })
@@ -106,7 +106,7 @@ func builtByFlux(ctx context.Context, snap *source.Snapshot, paths []string, o r
 func syncs(dir string) func(manifests.Object) bool {
 	return func(o manifests.Object) bool {
 		field := []string{"spec", "path"}
-		if gk := o.ID().GroupKind(); gk == fluxInstance {
+		if gk := o.GroupKind(); gk == fluxInstance {
 			field = []string{"spec", "sync", "path"}
 		} else if !flux.Defines(gk) || gk.Kind != "Kustomization" {
 			return false

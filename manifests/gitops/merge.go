@@ -184,7 +184,7 @@ func (m *merger) applicable(objects []manifests.Object, last attempts) []manifes
 	left := map[string][]manifests.Object{}
 	kept := objects[:0:0]
 	for _, o := range objects {
-		gk := o.ID().GroupKind()
+		gk := o.GroupKind()
 		// Refloat could not wait for a unit that is left to Flux without its definition, even if the Flux Operator installs the kind.
 		a := last[o.ID()]
 		awaited := a != nil && a.delegated != nil && m.cluster.state.operated(gk)
@@ -274,7 +274,7 @@ func (m *merger) forPath(p *planned, rendered []manifests.Object) []manifests.Ob
 func (m *merger) withManagedNamespaces(ctx context.Context, objects []manifests.Object) []manifests.Object {
 	t, _ := m.tools.tool(index.FluxKustomization).(fluxTool)
 	for _, o := range slices.Clone(objects) {
-		if o.ID().GroupKind() != flux.GeneratorKind {
+		if o.GroupKind() != flux.GeneratorKind {
 			continue
 		}
 		made, warnings := t.ManagedNamespaces(ctx, o, m.cluster.state)

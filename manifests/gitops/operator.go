@@ -61,7 +61,7 @@ type instanceSpec struct {
 // expand implements tool. For a FluxInstance it returns definitions for Flux. The operator creates
 // them, so Refloat never applies them.
 func (t operatorTool) expand(ctx context.Context, def manifests.Object, s *state, _ bool) (*declaration, error) {
-	if def.ID().GroupKind() == resourceSet {
+	if def.GroupKind() == resourceSet {
 		seen := newReads(s)
 		d, err := t.resourceSet(ctx, def, seen)
 		seen.state = nil // the state is replaced; the record of what was read is kept

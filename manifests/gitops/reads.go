@@ -102,7 +102,7 @@ func digestOf(objects []manifests.Object) string {
 				content[field] = v
 			}
 		}
-		if flux.Defines(o.ID().GroupKind()) {
+		if flux.Defines(o.GroupKind()) {
 			content["metadata"] = flux.ReadableMetadata(o)
 		}
 		text, err := json.Marshal(content)

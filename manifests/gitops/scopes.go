@@ -58,7 +58,7 @@ func (c clusterKinds) lift(rendered *render.Result, last attempts) {
 }
 
 func (c clusterKinds) lifted(o manifests.Object) bool {
-	if o.GetNamespace() == "" || !c.wide(o.ID().GroupKind()) {
+	if o.GetNamespace() == "" || !c.wide(o.GroupKind()) {
 		return false
 	}
 	o.SetNamespace("")

@@ -89,7 +89,7 @@ func (s *state) define(o manifests.Object) {
 		s.scopes[k.GroupKind] = k.Namespaced
 	}
 	s.subscribe(o)
-	if o.ID().GroupKind() != render.CRDKind {
+	if o.GroupKind() != render.CRDKind {
 		return
 	}
 	s.scopes[manifests.DefinedKind(o.Object)] = nested.String(o.Object, "spec", "scope") == "Namespaced"
@@ -112,7 +112,7 @@ func (s *state) place(objects []manifests.Object, namespace string) {
 		s.define(o)
 	}
 	for _, o := range objects {
-		if o.GetNamespace() == "" && s.namespaced(o.ID().GroupKind()) {
+		if o.GetNamespace() == "" && s.namespaced(o.GroupKind()) {
 			o.SetNamespace(namespace)
 		}
 	}

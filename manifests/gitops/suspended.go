@@ -10,7 +10,7 @@ import (
 
 // suspended reports whether an object has the fields that suspend its kind.
 func suspended(o manifests.Object) bool {
-	fields := kinds.Of(o.ID().GroupKind()).Suspend
+	fields := kinds.Of(o.GroupKind()).Suspend
 	return fields != nil && hasFields(o.Object, map[string]any(fields))
 }
 

@@ -43,7 +43,7 @@ type subject struct {
 // subjects returns the definitions that the cluster will have, and the sources of Flux. It leaves out optional ones.
 func (p Plan) subjects() (all []subject) {
 	applied := byID(p.Objects)
-	operated := slices.ContainsFunc(p.Objects, func(o manifests.Object) bool { return o.ID().GroupKind() == fluxInstanceKind })
+	operated := slices.ContainsFunc(p.Objects, func(o manifests.Object) bool { return o.GroupKind() == fluxInstanceKind })
 	units := map[string]manifests.Unit{}
 	for _, u := range p.Order.Units {
 		units[u.Name] = u

@@ -57,7 +57,7 @@ func (r *releases) prepareFluxInstance(ctx context.Context, c *cluster.Client, i
 // createNamespaces applies namespaces of the run early. If units are left to Flux, the FluxInstance comes before them.
 func (r *releases) createNamespaces(ctx context.Context, c *cluster.Client, names ...string) error {
 	for _, o := range r.objects {
-		if o.ID().GroupKind() != namespaces.GroupVersionKind().GroupKind() || !slices.Contains(names, o.GetName()) {
+		if o.GroupKind() != namespaces.GroupVersionKind().GroupKind() || !slices.Contains(names, o.GetName()) {
 			continue
 		}
 		if o.NeverWritten() {

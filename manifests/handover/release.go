@@ -64,9 +64,9 @@ func (r *releases) before(ctx context.Context, c *cluster.Client, o manifests.Ob
 	switch h, isRelease := r.ofFlux[o.ID()]; {
 	case isRelease:
 		err = r.prepareHelmRelease(ctx, c, h, o, resource)
-	case o.ID().GroupKind() == index.FluxKustomization && r.suspended:
+	case o.GroupKind() == index.FluxKustomization && r.suspended:
 		err = r.prepareKustomization(ctx, c, o, resource)
-	case o.ID().GroupKind() == fluxInstanceKind:
+	case o.GroupKind() == fluxInstanceKind:
 		err = r.prepareFluxInstance(ctx, c, o, resource)
 	}
 	if _, conflict := errors.AsType[*recordError](err); conflict {

@@ -137,7 +137,7 @@ func (s surroundings) related(m Mistake, namespace string) []any {
 		s.selected[key] = []any{}
 		for _, o := range s.objects {
 			own := nested.String(o.Object, "metadata", "namespace")
-			if (own == "" || namespace == "" || own == namespace || clusterScoped(o.GetKind())) && m.With.Match(o.ID().GroupKind()) {
+			if (own == "" || namespace == "" || own == namespace || clusterScoped(o.GetKind())) && m.With.Match(o.GroupKind()) {
 				s.selected[key] = append(s.selected[key], withoutNulls(o.Object))
 			}
 		}

@@ -88,13 +88,13 @@ func dropEmpty(metadata map[string]any) {
 // isCRD reports whether the object is a CustomResourceDefinition. Generated ones often have an
 // empty status, which is removed without a warning.
 func isCRD(o *manifests.Object) bool {
-	return o.ID().GroupKind() == CRDKind
+	return o.GroupKind() == CRDKind
 }
 
 // clusterScoped reports whether the object is of a built-in cluster-scoped kind that may occur next
 // to Cluster API manifests.
 func clusterScoped(o *manifests.Object) bool {
-	switch o.ID().GroupKind() {
+	switch o.GroupKind() {
 	case schema.GroupKind{Kind: "Namespace"}, schema.GroupKind{Kind: "Node"}, schema.GroupKind{Kind: "PersistentVolume"},
 		CRDKind,
 		schema.GroupKind{Group: "apiregistration.k8s.io", Kind: "APIService"},

@@ -14,7 +14,7 @@ func Place(objects []manifests.Object, namespace func(manifests.Object) string) 
 		if o.GetNamespace() != "" {
 			continue
 		}
-		gk := o.GroupVersionKind().GroupKind()
+		gk := o.GroupKind()
 		namespaced := defined[gk] || openshift.Namespaced(gk)
 		if k := builtin.Lookup(gk); k != nil {
 			namespaced = k.Namespaced

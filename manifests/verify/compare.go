@@ -60,7 +60,7 @@ func (m *comparer) comparison(ctx context.Context, i int, live *unstructured.Uns
 	o := m.objects[i]
 	r, _ := m.kinds.Lookup(o.GroupVersionKind())
 	c := &comparison{item: i, resource: r, object: o, desired: cluster.Desired(o.Unstructured, r), live: live,
-		ignored: ignoredIn(o, m.scaled), secret: o.ID().GroupKind() == cluster.Secret, used: uses{}}
+		ignored: ignoredIn(o, m.scaled), secret: o.GroupKind() == cluster.Secret, used: uses{}}
 	c.proven = !m.Thorough && proven(c.applied(), live, o.Manager())
 	want, have, err := m.pruned(ctx, c, c.desired, c.used)
 	if err != nil {
@@ -117,7 +117,7 @@ func (c *comparison) sameRules(rules any) bool {
 func (m *comparer) pruned(ctx context.Context, c *comparison, want map[string]any, used uses) (w, h map[string]any, err error) {
 	p := pruner{rules: ignoreRules(c.object), record: c.live.GetManagedFields(), jq: m.jq, used: used}
 	w, h, err = p.prune(ctx, want, c.live.Object)
-	if rewrite := kinds.Of(c.object.ID().GroupKind()).RewritesEmpty; rewrite != nil && err == nil {
+	if rewrite := kinds.Of(c.object.GroupKind()).RewritesEmpty; rewrite != nil && err == nil {
 		w, h = withoutRewritten(w, h, rewrite.Except)
 	}
 	return w, h, err

@@ -12,7 +12,7 @@ const ruleDropped = "the cluster drops the field, for example because its featur
 // nameDropped names the rendered fields that a matching object lacks. The API server drops the fields of
 // disabled features without a warning, also in a dry run, so they are no difference.
 func (c *comparison) nameDropped() {
-	if !c.proven && !createdOnly(c.object) && len(ignoreRules(c.object)) == 0 && builtin.Lookup(c.object.ID().GroupKind()) != nil {
+	if !c.proven && !createdOnly(c.object) && len(ignoreRules(c.object)) == 0 && builtin.Lookup(c.object.GroupKind()) != nil {
 		c.dropped([]string{"spec"}, c.desired["spec"], c.live.Object["spec"])
 	}
 }

@@ -37,7 +37,7 @@ func unsought(o manifests.Object) (rule, detail string) {
 // mayBeGone returns the rule by which an object can be missing, or an empty string. For
 // example, a Job with a TTL is deleted after it finishes.
 func mayBeGone(o manifests.Object) (rule, detail string) {
-	if ttl := nested.Field(o.Object, "spec", "ttlSecondsAfterFinished"); ttl != nil && o.ID().GroupKind() == index.Job {
+	if ttl := nested.Field(o.Object, "spec", "ttlSecondsAfterFinished"); ttl != nil && o.GroupKind() == index.Job {
 		return ruleTTL, fmt.Sprintf("not found. It is deleted %v s after it finishes, so its result is unknown", ttl)
 	}
 	if restores(o) {
@@ -84,7 +84,7 @@ func whyCreatedOnly(o manifests.Object) string {
 }
 
 func restores(o manifests.Object) bool {
-	return kinds.Of(o.ID().GroupKind()).Restore != nil
+	return kinds.Of(o.GroupKind()).Restore != nil
 }
 
 // ignoreRules returns the rules for the fields of an object as the API server stores it.
@@ -92,7 +92,7 @@ func ignoreRules(o manifests.Object) []manifests.IgnoredFields {
 	if o.Rules == nil {
 		return nil
 	}
-	if o.ID().GroupKind() != cluster.Secret {
+	if o.GroupKind() != cluster.Secret {
 		return o.Rules.Ignore
 	}
 	rules := slices.Clone(o.Rules.Ignore)

@@ -87,7 +87,7 @@ var always = ignores{
 func scaled(objects []manifests.Object) map[manifests.ID]manifests.ID {
 	out := map[manifests.ID]manifests.ID{}
 	for _, o := range objects {
-		path := kinds.Of(o.ID().GroupKind()).ScaleTarget
+		path := kinds.Of(o.GroupKind()).ScaleTarget
 		if path == "" {
 			continue
 		}

@@ -101,7 +101,7 @@ func operatorsIn(labels map[string]string) (ids []manifests.ID) {
 // after its Subscription is deleted, but a rebuild does not install it.
 func (c *classifier) addSubscribed(known map[manifests.ID]bool) {
 	for _, o := range c.objects {
-		if o.ID().GroupKind() == openshift.Subscription {
+		if o.GroupKind() == openshift.Subscription {
 			name := nested.String(o.Object, "spec", "name") + "." + o.GetNamespace()
 			known[operatorID(strings.TrimRight(name[:min(len(name), validation.LabelValueMaxLength)], "-._"))] = true
 		}

@@ -258,7 +258,7 @@ func (s *stabilityWatch) observeFollowers(ctx context.Context, u *unstructured.U
 		changed = nil
 	}
 	for _, o := range s.objects {
-		gvk, _ := health.LeaderKind(o.ID().GroupKind())
+		gvk, _ := health.LeaderKind(o.GroupKind())
 		if gvk.GroupKind() != leader.ID.GroupKind() || leader.ID.Namespace != "" && leader.ID.Namespace != o.GetNamespace() {
 			continue
 		}

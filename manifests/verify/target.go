@@ -196,7 +196,7 @@ func (t *target) healthOf(
 
 // leaderResource returns the resource of the objects that an object follows.
 func (t *target) leaderResource(o manifests.Object) (cluster.Resource, bool) {
-	gvk, follows := health.LeaderKind(o.ID().GroupKind())
+	gvk, follows := health.LeaderKind(o.GroupKind())
 	if !follows {
 		return cluster.Resource{}, false
 	}

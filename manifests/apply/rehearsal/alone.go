@@ -61,7 +61,7 @@ func gapOf(ctx context.Context, err error) (verdict, error) {
 
 // check validates an object of a built-in kind. It returns false if that is not possible.
 func (l local) check(ctx context.Context, o manifests.Object) (verdict, bool, error) {
-	if o.GroupVersionKind().GroupKind() == index.CRD {
+	if o.GroupKind() == index.CRD {
 		v, err := l.checkDefinition(ctx, o)
 		return v, true, err
 	}

@@ -74,7 +74,7 @@ type customKind struct {
 func split(objects []manifests.Object) (used []*customKind, others []int) {
 	defined, kinds, webhooks := map[schema.GroupVersionKind]*customKind{}, &cluster.Kinds{}, mutated(objects)
 	for _, o := range objects {
-		if o.GroupVersionKind().GroupKind() != index.CRD || Exempt(o) {
+		if o.GroupKind() != index.CRD || Exempt(o) {
 			continue
 		}
 		for _, r := range kinds.Announce(o.Unstructured) {
@@ -105,7 +105,7 @@ func split(objects []manifests.Object) (used []*customKind, others []int) {
 func mutated(objects []manifests.Object) []admissionv1.Rule {
 	var rules []admissionv1.Rule
 	for _, o := range objects {
-		if o.GroupVersionKind().GroupKind() != (schema.GroupKind{Group: admissionv1.GroupName, Kind: "MutatingWebhookConfiguration"}) {
+		if o.GroupKind() != (schema.GroupKind{Group: admissionv1.GroupName, Kind: "MutatingWebhookConfiguration"}) {
 			continue
 		}
 		c := &admissionv1.MutatingWebhookConfiguration{}

@@ -37,7 +37,7 @@ func Check(objects []manifests.Object, release string) []error {
 			continue
 		}
 		wrong := ""
-		if kind := builtin.Lookup(o.ID().GroupKind()); kind != nil {
+		if kind := builtin.Lookup(o.GroupKind()); kind != nil {
 			wrong = cmp.Or(checkBuiltin(o, kind, release), encoded(o))
 		} else {
 			wrong = cmp.Or(metadata(o), custom.check(o))

@@ -55,7 +55,7 @@ func (v values) uses(objects []manifests.Object) (all []Use) {
 		if o.Unstructured == nil || o.NeverWritten() {
 			continue
 		}
-		_, plain := workload.Path(o.GroupVersionKind().GroupKind())
+		_, plain := workload.Path(o.GroupKind())
 		for _, u := range usesIn(o.Unstructured) {
 			if u.Image == "" && !plain {
 				continue // the controller has a default
@@ -80,7 +80,7 @@ func Dispensable(o manifests.Object) string {
 		return "the object is optional"
 	case o.Rules != nil && o.Rules.HealthIgnored:
 		return "its health is ignored"
-	case o.GroupVersionKind().GroupKind() == schema.GroupKind{Group: "batch", Kind: "CronJob"}:
+	case o.GroupKind() == schema.GroupKind{Group: "batch", Kind: "CronJob"}:
 		return "a run does not wait for its Jobs"
 	}
 	return ""

@@ -29,7 +29,7 @@ func Scopes(objects []manifests.Object) Scope {
 // place sets the namespace of an object. Objects without one get that of the destination.
 // Cluster-scoped objects get none.
 func (x *expansion) place(o manifests.Object) {
-	namespaced, known := x.options.Scope(o.ID().GroupKind())
+	namespaced, known := x.options.Scope(o.GroupKind())
 	switch {
 	case known && !namespaced:
 		o.SetNamespace("")
@@ -73,7 +73,7 @@ func (x *expansion) finish() error {
 			x.warn("%s is skipped, because %s", o.ID(), why)
 		}
 		if !rules.HealthIgnored {
-			rules.Health = x.settings.Health(o.ID().GroupKind())
+			rules.Health = x.settings.Health(o.GroupKind())
 		}
 		rules.Ignore = slices.Concat(known, x.settings.Ignored(o.ID()), ignored(differences, o.ID()))
 	}
@@ -86,7 +86,7 @@ func (x *expansion) finish() error {
 func advance(objects []manifests.Object) {
 	namespaces, kinds := map[string]*manifests.Rules{}, map[schema.GroupKind]*manifests.Rules{}
 	for _, o := range objects {
-		switch o.ID().GroupKind() {
+		switch o.GroupKind() {
 		case index.Namespace:
 			namespaces[o.GetName()] = o.Rules
 		case render.CRDKind:
@@ -94,7 +94,7 @@ func advance(objects []manifests.Object) {
 		}
 	}
 	for _, o := range objects {
-		for _, needed := range []*manifests.Rules{namespaces[o.GetNamespace()], kinds[o.ID().GroupKind()]} {
+		for _, needed := range []*manifests.Rules{namespaces[o.GetNamespace()], kinds[o.GroupKind()]} {
 			r := o.Rules
 			beforeNeeded := needed != nil && cmp.Or(cmp.Compare(r.Phase, needed.Phase), cmp.Compare(r.Wave, needed.Wave)) < 0
 			if beforeNeeded && r.Write != manifests.WriteNever {

@@ -18,7 +18,7 @@ func (x *expansion) manual() bool {
 // leaveToUser keeps a Job or hook of a manual Application from being applied, because what it does cannot be undone.
 // The other objects are applied, since the cluster would otherwise lack them after each rebuild.
 func (x *expansion) leaveToUser(o manifests.Object) {
-	runsOnce := o.Rules.Hook != nil || o.ID().GroupKind() == index.Job
+	runsOnce := o.Rules.Hook != nil || o.GroupKind() == index.Job
 	if !runsOnce || o.Rules.Write == manifests.WriteNever || !x.manual() {
 		return
 	}

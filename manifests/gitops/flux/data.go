@@ -194,7 +194,7 @@ func Delegated(def manifests.Object, input manifests.ID) manifests.Unit {
 		entry, _ := each.(map[string]any)
 		name, _ := entry["name"].(string)
 		namespace, _ := entry["namespace"].(string)
-		on := (&reader{def: def}).id(def.ID().GroupKind(), namespace, name)
+		on := (&reader{def: def}).id(def.GroupKind(), namespace, name)
 		unit.After = append(unit.After, manifests.Dependency{Unit: UnitName(on), Reason: "spec.dependsOn"})
 	}
 	return unit

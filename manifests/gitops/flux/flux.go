@@ -201,7 +201,7 @@ func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, wa
 	r.Behavior = e.Behavior
 	var x *Expansion
 	var err error
-	switch def.ID().GroupKind() {
+	switch def.GroupKind() {
 	case kustomizationKind:
 		x, err = e.kustomization(ctx, r)
 	case helmReleaseKind:

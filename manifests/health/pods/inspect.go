@@ -87,7 +87,7 @@ func (f Finding) After(message string) string {
 // no pods.
 func Selector(object manifests.Object) (metav1.ListOptions, bool) {
 	o := metav1.ListOptions{Limit: maxPods}
-	switch object.ID().GroupKind().String() {
+	switch object.GroupKind().String() {
 	case "Pod":
 		o.FieldSelector = "metadata.name=" + object.GetName()
 	case "Job.batch":

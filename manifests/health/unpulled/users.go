@@ -57,7 +57,7 @@ func usersOf(objects []manifests.Object) map[int][]int {
 	}
 	operators := x.operators()
 	for i, o := range objects {
-		for _, server := range append(x.behind(backends(o)), operators[o.ID().GroupKind()]...) {
+		for _, server := range append(x.behind(backends(o)), operators[o.GroupKind()]...) {
 			users[server] = append(users[server], i)
 		}
 	}

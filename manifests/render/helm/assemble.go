@@ -160,7 +160,7 @@ func (j *job) namespaces(objects, definitions []manifests.Object) []string {
 	}
 	var warnings []string
 	for _, o := range objects {
-		gk := o.GroupVersionKind().GroupKind()
+		gk := o.GroupKind()
 		namespaced, known := j.scope(gk, scopes)
 		switch {
 		case known && !namespaced:

@@ -148,7 +148,7 @@ type definition struct {
 }
 
 func definitionOf(o manifests.Object) (definition, bool) {
-	if o.GroupVersionKind().GroupKind() != render.CRDKind {
+	if o.GroupKind() != render.CRDKind {
 		return definition{}, false
 	}
 	gk := manifests.DefinedKind(o.Object)
