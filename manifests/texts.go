@@ -3,12 +3,12 @@ package manifests
 import (
 	"encoding/base64"
 	"maps"
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 // EachText visits the strings in an object, in a fixed order. It decodes the data of a Secret, so callers must not
@@ -20,9 +20,9 @@ func EachText(u *unstructured.Unstructured, visit func(field func() string, text
 	walk = func(value any) {
 		switch v := value.(type) {
 		case map[string]any:
-			for _, key := range slices.Sorted(maps.Keys(v)) {
+			for key, child := range sortedmap.All(v) {
 				path = append(path, key)
-				walk(v[key])
+				walk(child)
 				path = path[:len(path)-1]
 			}
 		case []any:

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -112,8 +113,7 @@ func Secrets(bootstrap []gitops.BootstrapSecret) (secrets []*corev1.Secret, err 
 				"Rename one, or use --lint-only", other.Namespace, s.Name, s.Namespace, s.Name)
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(byName)) {
-		s := byName[name]
+	for name, s := range sortedmap.All(byName) {
 		if len(s.Data) == 0 { // --bootstrap-secret has only the name, and a run refuses an empty Secret
 			s.Data = map[string][]byte{"placeholder": []byte("refloat try")}
 		}

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -127,15 +128,15 @@ func (d *draft) rewrite(i int, path kinds.Path, replace replacement) bool {
 
 // merge sets all values of nested fields below a path, and reports whether this changed the object.
 func (d *draft) merge(i int, fields map[string]any, path ...string) (changed bool, err error) {
-	for _, name := range slices.Sorted(maps.Keys(fields)) {
+	for name, value := range sortedmap.All(fields) {
 		at := append(slices.Clone(path), name)
 		old, _, err := unstructured.NestedFieldNoCopy(d.objects[i].Object, at...)
 		if err != nil { // its text contains the value, which can be secret
 			return changed, fmt.Errorf("set %s: %s is not a map", strings.Join(at, "."), strings.Join(path, "."))
 		}
-		inner, isMap := fields[name].(map[string]any)
+		inner, isMap := value.(map[string]any)
 		if !isMap || old == nil {
-			changed = d.set(i, runtime.DeepCopyJSONValue(fields[name]), at...) || changed
+			changed = d.set(i, runtime.DeepCopyJSONValue(value), at...) || changed
 			continue
 		}
 		below, err := d.merge(i, inner, at...)

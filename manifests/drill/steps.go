@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -121,9 +122,9 @@ func filter(d *draft, i int, path kinds.Path, keep *kinds.DrillCondition) (lost 
 		switch entries := field.(type) {
 		case map[string]any:
 			kept := map[string]any{}
-			for _, key := range slices.Sorted(maps.Keys(entries)) {
-				if stays(key, entries[key]) {
-					kept[key] = entries[key]
+			for key, value := range sortedmap.All(entries) {
+				if stays(key, value) {
+					kept[key] = value
 				} else {
 					lost = append(lost, "loses "+prefix+key)
 				}

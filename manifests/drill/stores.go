@@ -4,6 +4,8 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 var (
@@ -46,8 +48,8 @@ func eachMap(value any, path string, depth int, visit func(path string, fields m
 	switch v := value.(type) {
 	case map[string]any:
 		visit(path, v)
-		for _, name := range slices.Sorted(maps.Keys(v)) {
-			eachMap(v[name], path+"."+name, depth-1, visit)
+		for name, field := range sortedmap.All(v) {
+			eachMap(field, path+"."+name, depth-1, visit)
 		}
 	case []any:
 		for _, element := range v {

@@ -5,12 +5,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"net/url"
 	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
@@ -166,7 +166,7 @@ func registryAuth(address string, config []byte, auth helm.Auth) (helm.Auth, err
 func entryFor(u *url.URL, entries map[string]registryEntry) (best registryEntry, found bool) {
 	longest, others := -1, 0
 	var other registryEntry
-	for _, name := range slices.Sorted(maps.Keys(entries)) {
+	for name, entry := range sortedmap.All(entries) {
 		host, path, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(name, "https://"), "http://"), "/")
 		if host != u.Host && (u.Host != "docker.io" || host != "index.docker.io") {
 			continue
@@ -177,9 +177,9 @@ func entryFor(u *url.URL, entries map[string]registryEntry) (best registryEntry,
 		}
 		switch within := strings.Trim(u.Path, "/"); {
 		case path != "" && within != path && !strings.HasPrefix(within, path+"/"):
-			other, others = entries[name], others+1
+			other, others = entry, others+1
 		case len(path) > longest:
-			best, longest = entries[name], len(path)
+			best, longest = entry, len(path)
 		}
 	}
 	if longest < 0 && others == 1 {

@@ -6,12 +6,12 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"maps"
 	"net/url"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -223,8 +223,8 @@ func sealOf(text string, all ...map[string][]byte) string {
 	fmt.Fprintf(h, "%d:%s", len(text), text)
 	for _, data := range all {
 		fmt.Fprintf(h, "%d;", len(data))
-		for _, key := range slices.Sorted(maps.Keys(data)) {
-			fmt.Fprintf(h, "%d:%s%d:%s", len(key), key, len(data[key]), data[key])
+		for key, value := range sortedmap.All(data) {
+			fmt.Fprintf(h, "%d:%s%d:%s", len(key), key, len(value), value)
 		}
 	}
 	return hex.EncodeToString(h.Sum(nil))

@@ -2,7 +2,6 @@ package gitops
 
 import (
 	"cmp"
-	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
@@ -127,8 +127,8 @@ func (f loginFinder) argoLogins() (all []Login) {
 		for _, o := range f.cluster.active(schema.GroupKind{Group: argocd.Group, Kind: kind}) {
 			named := map[string]*namedRepository{}
 			collectRepositories(o.Object["spec"], named, 0)
-			for _, key := range slices.Sorted(maps.Keys(named)) {
-				if l, ok := f.argo.login(o, named[key].url); ok {
+			for _, repository := range sortedmap.All(named) {
+				if l, ok := f.argo.login(o, repository.url); ok {
 					all = append(all, l)
 				}
 			}

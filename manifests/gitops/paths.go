@@ -5,11 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"path"
-	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -59,20 +58,20 @@ func renderPaths(ctx context.Context, snap *source.Snapshot, paths []string, o r
 // each. With one record for both, an upgrade of one chart would delete the objects of the other.
 func dropSharedReleases(ofPaths map[string]Handover) (warnings []string) {
 	paths := map[string][]string{}
-	for _, dir := range slices.Sorted(maps.Keys(ofPaths)) {
-		name := ofPaths[dir].StorageNamespace + "/" + path.Base(dir)
+	for dir, release := range sortedmap.All(ofPaths) {
+		name := release.StorageNamespace + "/" + path.Base(dir)
 		paths[name] = append(paths[name], dir)
 	}
-	for _, name := range slices.Sorted(maps.Keys(paths)) {
-		if len(paths[name]) == 1 {
+	for name, dirs := range sortedmap.All(paths) {
+		if len(dirs) == 1 {
 			continue
 		}
-		for _, dir := range paths[name] {
+		for _, dir := range dirs {
 			delete(ofPaths, dir)
 		}
 		warnings = append(warnings, fmt.Sprintf("the charts %s get no Helm release, because each would be %s: "+
 			"rename a directory, or use another namespace",
-			strings.Join(paths[name], " and "), name))
+			strings.Join(dirs, " and "), name))
 	}
 	return warnings
 }

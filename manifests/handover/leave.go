@@ -1,11 +1,11 @@
 package handover
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -47,8 +47,7 @@ func (p Plan) unrepeatable() (units []string) {
 	for _, o := range p.Rendering.Objects {
 		members[o.Origin.Unit] = append(members[o.Origin.Unit], o)
 	}
-	for _, unit := range slices.Sorted(maps.Keys(applications)) {
-		app := applications[unit]
+	for unit, app := range sortedmap.All(applications) {
 		essential := func(o manifests.Object) bool { return isInfrastructure(o.ID(), app.GetNamespace()) }
 		if syncsAgain(app, members[unit]) && !slices.ContainsFunc(members[unit], essential) {
 			units = append(units, unit)

@@ -2,7 +2,6 @@ package lint
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -58,12 +58,12 @@ func (r reader) credentials(value any, field, namespace string) {
 		}
 		return
 	}
-	for _, key := range slices.Sorted(maps.Keys(part)) {
-		if name, ok := part[key].(string); ok && key == "secretName" && last == "ca" {
+	for key, value := range sortedmap.All(part) {
+		if name, ok := value.(string); ok && key == "secretName" && last == "ca" {
 			r.add(index.Secret, namespace, name, "its "+field+" signs with", soft)
 			continue
 		}
-		r.credentials(part[key], field+"."+key, namespace)
+		r.credentials(value, field+"."+key, namespace)
 	}
 }
 

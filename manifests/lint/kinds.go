@@ -3,13 +3,13 @@ package lint
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -38,9 +38,9 @@ func (g groups) add(it *item, f finding) {
 }
 
 func (g groups) report(c *checker) {
-	for _, key := range slices.Sorted(maps.Keys(g)) {
-		for _, unit := range slices.Sorted(maps.Keys(g[key].byUnit)) {
-			c.reportAll(g[key].byUnit[unit], g[key].finding)
+	for _, group := range sortedmap.All(g) {
+		for _, items := range sortedmap.All(group.byUnit) {
+			c.reportAll(items, group.finding)
 		}
 	}
 }

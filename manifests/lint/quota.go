@@ -2,14 +2,13 @@ package lint
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/index"
 )
 
@@ -85,8 +84,8 @@ func quotas(c *checker) {
 			continue
 		}
 		hard := nested.Map(it.Spec, "hard")
-		for _, name := range slices.Sorted(maps.Keys(hard)) {
-			most, ok := quantity(hard[name])
+		for name, value := range sortedmap.All(hard) {
+			most, ok := quantity(value)
 			if !ok {
 				continue
 			}
@@ -206,8 +205,8 @@ func limitRanges(c *checker) {
 
 func withinRange(c *checker, it *item, limit map[string]any, w *workload, x container) {
 	for _, bound := range []string{"max", "min"} {
-		for _, res := range slices.Sorted(maps.Keys(nested.Map(limit, bound))) {
-			most, ok := quantity(nested.Map(limit, bound)[res])
+		for res, value := range sortedmap.All(nested.Map(limit, bound)) {
+			most, ok := quantity(value)
 			if !ok {
 				continue
 			}

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
@@ -169,11 +170,11 @@ func openSealed(c *checker, it *item, keys *sealingKeys, used map[string]bool) e
 		return nil // see the rule namespace-required
 	}
 	values, data := nested.StringMap(it.Spec, "encryptedData"), map[string][]byte{}
-	for _, name := range slices.Sorted(maps.Keys(values)) {
-		if unknownValue(values[name]) {
+	for name, value := range sortedmap.All(values) {
+		if unknownValue(value) {
 			continue
 		}
-		content, key, err := keys.ring.Open([]byte(expiry.Decoded(values[name])), scope)
+		content, key, err := keys.ring.Open([]byte(expiry.Decoded(value)), scope)
 		if err != nil {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -68,10 +69,10 @@ func (o *declaredOrder) declaredWaves() {
 		}
 		places[unit][o.place[i]] = append(places[unit][o.place[i]], i)
 	}
-	for _, unit := range slices.Sorted(maps.Keys(places)) {
-		if len(places[unit]) > 1 {
+	for unit, all := range sortedmap.All(places) {
+		if len(all) > 1 {
 			o.waved[unit] = true
-			o.chain(unit, places[unit])
+			o.chain(unit, all)
 		}
 	}
 }
@@ -140,14 +141,14 @@ func (o *declaredOrder) pullForward() {
 			}
 		}
 	}
-	for _, dep := range slices.Sorted(maps.Keys(by)) {
+	for dep, needer := range sortedmap.All(by) {
 		if own := o.Items[dep].Origin.Unit; o.unit[dep] != own {
 			o.graph.warn("%s is applied with %s instead of %s, because %s needs it",
-				o.graph.name(dep), o.unit[dep], own, o.graph.name(by[dep]))
+				o.graph.name(dep), o.unit[dep], own, o.graph.name(needer))
 			continue
 		}
 		o.graph.warn("%s is applied in %s instead of %s, because %s needs it",
-			o.graph.name(dep), o.place[dep], declared[dep], o.graph.name(by[dep]))
+			o.graph.name(dep), o.place[dep], declared[dep], o.graph.name(needer))
 	}
 }
 

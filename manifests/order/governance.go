@@ -1,12 +1,10 @@
 package order
 
 import (
-	"maps"
-	"slices"
-
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -32,12 +30,12 @@ func namespaceLimits(s *set, g *draft) {
 			}
 		}
 	}
-	for _, ns := range slices.Sorted(maps.Keys(rules)) {
+	for ns, limits := range sortedmap.All(rules) {
 		var governed []int
 		for _, w := range s.Selected(ns, labels.Everything(), nil) {
 			governed = append(governed, w.At)
 		}
-		g.join(governed, rules[ns], Applied, governance,
-			text.Count(len(rules[ns]), "object")+" with limits for namespace "+ns, "namespace limits")
+		g.join(governed, limits, Applied, governance,
+			text.Count(len(limits), "object")+" with limits for namespace "+ns, "namespace limits")
 	}
 }

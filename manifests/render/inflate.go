@@ -6,9 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
-	"maps"
 	"path"
-	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -18,6 +16,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 	sigsyaml "sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -177,10 +176,10 @@ func renamed(known map[string]manifests.Object, kind, name string) (best manifes
 	if o, ok := known[kind+"/"+name]; ok {
 		return o, true
 	}
-	for _, key := range slices.Sorted(maps.Keys(known)) {
+	for key, object := range sortedmap.All(known) {
 		candidate, ok := strings.CutPrefix(key, kind+"/")
 		if ok && strings.Contains(name, candidate) && (!found || len(candidate) > len(best.GetName())) {
-			best, found = known[key], true
+			best, found = object, true
 		}
 	}
 	return best, found

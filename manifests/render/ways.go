@@ -1,9 +1,6 @@
 package render
 
-import (
-	"maps"
-	"slices"
-)
+import "github.com/refloat-dev/refloat/internal/sortedmap"
 
 // mostBuilds limits how many kustomizations kustomize builds for one path.
 const mostBuilds = 5_000
@@ -16,14 +13,14 @@ func (s *survey) builds() {
 		return
 	}
 	by := map[string][]string{}
-	for _, dir := range slices.Sorted(maps.Keys(s.names)) {
-		for _, target := range s.names[dir] {
+	for dir, targets := range sortedmap.All(s.names) {
+		for _, target := range targets {
 			by[target] = append(by[target], dir)
 		}
 	}
 	shared := ""
-	for _, dir := range slices.Sorted(maps.Keys(by)) {
-		if len(by[dir]) > 1 && (shared == "" || ways[dir] > ways[shared]) {
+	for dir, parents := range sortedmap.All(by) {
+		if len(parents) > 1 && (shared == "" || ways[dir] > ways[shared]) {
 			shared = dir
 		}
 	}

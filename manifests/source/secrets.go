@@ -2,10 +2,10 @@ package source
 
 import (
 	"bytes"
-	"maps"
 	"net/url"
-	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 // The functions below read Secrets with the same keys as Flux, so that the same Secret works for
@@ -44,11 +44,11 @@ func VerifyFrom(mode VerifyMode, data map[string][]byte) *Verify {
 	if mode == "" {
 		v.Mode = VerifyCommit
 	}
-	for _, key := range slices.Sorted(maps.Keys(data)) {
-		if bytes.Contains(data[key], []byte("BEGIN PGP PUBLIC KEY BLOCK")) {
-			v.OpenPGPKeys = append(v.OpenPGPKeys, data[key])
+	for _, content := range sortedmap.All(data) {
+		if bytes.Contains(content, []byte("BEGIN PGP PUBLIC KEY BLOCK")) {
+			v.OpenPGPKeys = append(v.OpenPGPKeys, content)
 		} else {
-			v.SSHAllowedSigners = append(v.SSHAllowedSigners, data[key])
+			v.SSHAllowedSigners = append(v.SSHAllowedSigners, content)
 		}
 	}
 	return v

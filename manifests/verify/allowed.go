@@ -12,6 +12,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -66,14 +67,14 @@ func (a *Allowance) read(entry map[string]json.RawMessage) error {
 		"reason": &a.Reason, "group": &a.Group, "kind": &a.Kind, "namespace": &a.Namespace, "name": &a.Name,
 		"fields": &a.Fields, "clusters": &a.Clusters,
 	}
-	for _, key := range slices.Sorted(maps.Keys(entry)) {
+	for key, raw := range sortedmap.All(entry) {
 		_, list := into[key].(*[]string)
-		switch value := string(entry[key]); {
+		switch value := string(raw); {
 		case into[key] == nil:
 			return fmt.Errorf("unknown field %q; use %s", key, strings.Join(slices.Sorted(maps.Keys(into)), ", "))
 		case key != "reason" && slices.Contains([]string{"null", "[]", `""`}, value):
 			return fmt.Errorf("%s is empty; set it, or remove it to match everything", key)
-		case json.Unmarshal(entry[key], into[key]) == nil:
+		case json.Unmarshal(raw, into[key]) == nil:
 		case list:
 			return fmt.Errorf("%s must be a list of strings", key)
 		default:

@@ -2,10 +2,11 @@ package verify
 
 import (
 	"cmp"
-	"maps"
 	"reflect"
 	"slices"
 	"time"
+
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 // difference is a path with different values in two objects.
@@ -82,20 +83,20 @@ func (d *differ) walk(path []string, want, have any) {
 
 func (d *differ) maps(path []string, want, have map[string]any) {
 	path = slices.Grow(path, 1)
-	for _, k := range slices.Sorted(maps.Keys(want)) {
+	for k, wanted := range sortedmap.All(want) {
 		below := append(path, k) //nolint:gocritic // path is a stack
 		if v, ok := have[k]; ok {
-			d.walk(below, want[k], v)
-		} else if !d.lenient || !empty(want[k]) {
-			d.missing(difference{path: below, want: want[k], haveAbsent: true})
+			d.walk(below, wanted, v)
+		} else if !d.lenient || !empty(wanted) {
+			d.missing(difference{path: below, want: wanted, haveAbsent: true})
 		}
 	}
 	if d.subset {
 		return
 	}
-	for _, k := range slices.Sorted(maps.Keys(have)) {
+	for k, value := range sortedmap.All(have) {
 		if _, ok := want[k]; !ok {
-			d.missing(difference{path: append(path, k), have: have[k], wantAbsent: true})
+			d.missing(difference{path: append(path, k), have: value, wantAbsent: true})
 		}
 	}
 }

@@ -1,9 +1,9 @@
 package verify
 
 import (
-	"maps"
 	"slices"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -28,8 +28,8 @@ func (c *comparison) dropped(path []string, want, have any) {
 	switch w := want.(type) {
 	case map[string]any:
 		h, _ := have.(map[string]any)
-		for _, key := range slices.Sorted(maps.Keys(w)) {
-			c.dropped(append(slices.Clone(path), key), w[key], h[key])
+		for key, value := range sortedmap.All(w) {
+			c.dropped(append(slices.Clone(path), key), value, h[key])
 		}
 	case []any:
 		if h, _ := have.([]any); len(h) == len(w) { // otherwise admission has moved the elements

@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -9,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -59,8 +59,8 @@ func (u uses) add(rule string, path []string) {
 
 // each iterates over the sorted rules with a description of their fields.
 func (u uses) each(yield func(rule, detail string) bool) {
-	for _, rule := range slices.Sorted(maps.Keys(u)) {
-		fields := slices.Sorted(slices.Values(u[rule]))
+	for rule, paths := range sortedmap.All(u) {
+		fields := slices.Sorted(slices.Values(paths))
 		detail := strings.Join(fields, ", ") + " differs"
 		if len(fields) > 1 {
 			detail = strings.TrimSuffix(detail, "s")

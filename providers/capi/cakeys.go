@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
@@ -135,12 +136,12 @@ func (c *Catalog) identitySecret(ctx context.Context, namespace, cluster, purpos
 // would remain after the incarnation is deleted.
 func (c *Checks) Fits(ctx context.Context, inc Incarnation, id CAKeys) error {
 	line := c.catalog.lineage(inc)
-	for _, purpose := range slices.Sorted(maps.Keys(id)) {
+	for purpose, data := range sortedmap.All(id) {
 		live, err := c.catalog.identitySecret(ctx, inc.Namespace, inc.Name, purpose)
 		if err != nil {
 			return err
 		}
-		if live == nil || maps.EqualFunc(live.Data, id[purpose], bytes.Equal) {
+		if live == nil || maps.EqualFunc(live.Data, data, bytes.Equal) {
 			continue
 		}
 		stays, err := line.stays(ctx, live)
@@ -173,19 +174,19 @@ func conflict(s *corev1.Secret) error {
 func (c *Catalog) WithCAKeys(ctx context.Context, m *template.Manifests, id CAKeys, stamp Stamp) (*template.Manifests, error) {
 	out := *m
 	out.Others = slices.Clone(m.Others)
-	for _, purpose := range slices.Sorted(maps.Keys(id)) {
+	for purpose, data := range sortedmap.All(id) {
 		live, err := c.identitySecret(ctx, m.Namespace, m.Name, purpose)
 		if err != nil {
 			return nil, err
 		}
-		mine, err := standsFor(live, id[purpose], stamp)
+		mine, err := standsFor(live, data, stamp)
 		if err != nil {
 			return nil, err
 		}
 		if live != nil && !mine {
 			continue
 		}
-		src, err := identitySource(m, purpose, id[purpose])
+		src, err := identitySource(m, purpose, data)
 		if err != nil {
 			return nil, err
 		}

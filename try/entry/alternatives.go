@@ -2,11 +2,11 @@ package entry
 
 import (
 	"cmp"
-	"maps"
 	"path"
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -50,9 +50,9 @@ func (s *scanner) withEnvironments(entries []*entry) (all []*entry) {
 		if e.form == chart {
 			files = s.environments(e.path)
 		}
-		for _, name := range slices.Sorted(maps.Keys(files)) {
+		for name, values := range sortedmap.All(files) {
 			each := *e
-			each.values, each.label = files[name], name
+			each.values, each.label = values, name
 			all = append(all, &each)
 		}
 		if len(files) == 0 {

@@ -17,7 +17,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -25,6 +24,7 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/internal/helper"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -202,8 +202,8 @@ func summary(objects []manifests.Object, verdicts []verdict) *Result {
 			r.Passing = r.Passing || v.passing
 		}
 	}
-	for _, reason := range slices.Sorted(maps.Keys(gaps)) {
-		r.Gaps = append(r.Gaps, *gaps[reason])
+	for _, gap := range sortedmap.All(gaps) {
+		r.Gaps = append(r.Gaps, *gap)
 	}
 	slices.SortStableFunc(r.Gaps, func(a, b Gap) int { return cmp.Compare(b.Count, a.Count) })
 	return r

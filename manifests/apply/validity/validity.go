@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
@@ -106,8 +107,8 @@ func encoded(o manifests.Object) string {
 	if o.GetKind() != "Secret" {
 		return ""
 	}
-	for _, key := range slices.Sorted(maps.Keys(data)) {
-		text, ok := data[key].(string)
+	for key, value := range sortedmap.All(data) {
+		text, ok := value.(string)
 		if _, err := base64.StdEncoding.DecodeString(text); ok && err != nil {
 			return "data." + key + ": not base64; use stringData for plain text"
 		}

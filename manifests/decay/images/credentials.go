@@ -12,6 +12,7 @@ import (
 	"oras.land/oras-go/v2/registry/remote/auth"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -67,8 +68,7 @@ func (k keyring) add(data map[string][]byte) {
 	if json.Unmarshal(data[configKey], &config) != nil && json.Unmarshal(data[legacyKey], &config.Auths) != nil {
 		return
 	}
-	for _, address := range slices.Sorted(maps.Keys(config.Auths)) {
-		entry := config.Auths[address]
+	for address, entry := range sortedmap.All(config.Auths) {
 		if pair, err := base64.RawStdEncoding.DecodeString(strings.TrimRight(entry.Auth, "= \n")); err == nil && len(pair) > 0 {
 			entry.Username, entry.Password, _ = strings.Cut(string(pair), ":")
 		}

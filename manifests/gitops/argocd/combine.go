@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 )
 
@@ -170,8 +171,8 @@ func (s *set) merge(body map[string]any, depth int) ([]params, error) {
 			base, byKey = all, own
 			continue
 		}
-		for _, key := range slices.Sorted(maps.Keys(own)) {
-			s.override(byKey[key], own[key])
+		for key, values := range sortedmap.All(own) {
+			s.override(byKey[key], values)
 		}
 	}
 	return base, nil

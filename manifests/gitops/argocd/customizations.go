@@ -2,13 +2,13 @@ package argocd
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -45,15 +45,14 @@ func (r *settingsReader) customizations(o manifests.Object, values map[string]st
 		r.warn(o, "%s is ignored: it is not a mapping of kinds", customizationsKey)
 		all = nil
 	}
-	for _, key := range slices.Sorted(maps.Keys(all)) {
-		c := all[key]
+	for key, c := range sortedmap.All(all) {
 		r.healthOf(o, key, customizationsKey+"["+key+"]", c.Health)
 		r.ignoreOf(o, key, customizationsKey+"["+key+"]", c.IgnoreDifferences)
 		if c.OpenLibs {
 			r.openLibs(o, key)
 		}
 	}
-	for _, key := range slices.Sorted(maps.Keys(values)) {
+	for key, value := range sortedmap.All(values) {
 		rest, ok := strings.CutPrefix(key, customizationsKey+".")
 		if !ok {
 			continue
@@ -67,12 +66,12 @@ func (r *settingsReader) customizations(o manifests.Object, values map[string]st
 		case kind == "" || strings.Contains(name, "_"):
 			r.warn(o, "%s is ignored: it does not name a kind as group_kind", key)
 		case purpose == "health":
-			r.healthOf(o, kind, key, values[key])
+			r.healthOf(o, kind, key, value)
 		case purpose == "ignoreDifferences" && kind == "all":
-			r.ignoreOf(o, "*/*", key, values[key])
+			r.ignoreOf(o, "*/*", key, value)
 		case purpose == "ignoreDifferences":
-			r.ignoreOf(o, kind, key, values[key])
-		case purpose == "useOpenLibs" && values[key] == "true":
+			r.ignoreOf(o, kind, key, value)
+		case purpose == "useOpenLibs" && value == "true":
 			r.openLibs(o, kind)
 		}
 	}

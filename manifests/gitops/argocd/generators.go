@@ -12,6 +12,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -82,8 +83,8 @@ func (s *set) leaf(kind string, body map[string]any) ([]params, error) {
 
 // generatorOf returns the only generator in an entry.
 func generatorOf(g map[string]any) (kind string, body map[string]any, err error) {
-	for _, key := range slices.Sorted(maps.Keys(g)) {
-		if key == "selector" || g[key] == nil {
+	for key, value := range sortedmap.All(g) {
+		if key == "selector" || value == nil {
 			continue
 		}
 		if kind != "" {
@@ -91,7 +92,7 @@ func generatorOf(g map[string]any) (kind string, body map[string]any, err error)
 		}
 		kind = key
 		var ok bool
-		if body, ok = g[key].(map[string]any); !ok {
+		if body, ok = value.(map[string]any); !ok {
 			return "", nil, fmt.Errorf("%s must be a mapping", key)
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -18,6 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/internal/defect"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -130,8 +130,8 @@ func (e *kustomizeEdit) put(field string, entries map[string]map[string]any) {
 		}
 	}
 	var list []any
-	for _, name := range slices.Sorted(maps.Keys(entries)) {
-		list = append(list, kept(entries[name], nil))
+	for _, entry := range sortedmap.All(entries) {
+		list = append(list, kept(entry, nil))
 	}
 	e.content[field], e.changed = list, true
 }
@@ -202,14 +202,14 @@ func (e *kustomizeEdit) replicas() error {
 
 func (e *kustomizeEdit) labels() error {
 	o := e.options
-	for _, key := range slices.Sorted(maps.Keys(o.CommonLabels)) {
+	for key, value := range sortedmap.All(o.CommonLabels) {
 		in, field := e.content, "commonLabels"
 		if o.LabelWithoutSelector {
 			in, field = e.labelEntry(key), "pairs"
 		} else if o.LabelIncludeTemplates {
 			return errors.New("the Application sets labelIncludeTemplates without labelWithoutSelector: set both or neither")
 		}
-		if err := e.pair(in, field, key, e.job.environment(o.CommonLabels[key]), o.ForceCommonLabels); err != nil {
+		if err := e.pair(in, field, key, e.job.environment(value), o.ForceCommonLabels); err != nil {
 			return err
 		}
 	}
@@ -237,8 +237,7 @@ func (e *kustomizeEdit) labelEntry(key string) (first map[string]any) {
 
 func (e *kustomizeEdit) annotations() error {
 	o := e.options
-	for _, key := range slices.Sorted(maps.Keys(o.CommonAnnotations)) {
-		value := o.CommonAnnotations[key]
+	for key, value := range sortedmap.All(o.CommonAnnotations) {
 		if o.CommonAnnotationsEnvsubst {
 			value = e.job.environment(value)
 		}

@@ -5,12 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/subprocess"
 	words "github.com/refloat-dev/refloat/internal/text"
 )
@@ -79,15 +79,15 @@ func mapTexts(value any, fill filler) (any, error) {
 		return out, nil
 	case map[string]any:
 		out := make(map[string]any, len(v))
-		for _, key := range slices.Sorted(maps.Keys(v)) {
-			if v[key] == nil {
+		for key, field := range sortedmap.All(v) {
+			if field == nil {
 				continue
 			}
 			name, err := fill(key)
 			if err != nil {
 				return nil, err
 			}
-			if out[name], err = mapTexts(v[key], fill); err != nil {
+			if out[name], err = mapTexts(field, fill); err != nil {
 				return nil, fmt.Errorf("%s: %w", cut(key), err)
 			}
 		}

@@ -1,7 +1,6 @@
 package flux
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/Masterminds/semver/v3"
@@ -9,6 +8,7 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -51,8 +51,8 @@ func (e *Expander) postBuild(r *reader, spec kustomizationSpec, values envsubst.
 func (r *reader) overwrite(o manifests.Object, id manifests.ID, labels, annotations map[string]string) {
 	for field, added := range map[string]int{"labels": len(labels), "annotations": len(annotations)} {
 		entries := nested.Map(o.Object, "metadata", field)
-		for _, key := range slices.Sorted(maps.Keys(entries)) {
-			if _, text := entries[key].(string); added > 0 && !text && entries[key] != nil {
+		for key, value := range sortedmap.All(entries) {
+			if _, text := value.(string); added > 0 && !text && value != nil {
 				r.pitfallf(manifests.MetadataDropped, o.Origin, "Flux drops all %s of %s, because the value of %q is not a string", field, id, key)
 				break
 			}

@@ -2,12 +2,12 @@
 package workload
 
 import (
-	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -87,8 +87,8 @@ func find(value any, path ...string) []map[string]any {
 		return find(fields[path[0]], path[1:]...)
 	}
 	elements, _ := value.([]any)
-	for _, key := range slices.Sorted(maps.Keys(fields)) {
-		elements = append(elements, fields[key])
+	for _, field := range sortedmap.All(fields) {
+		elements = append(elements, field)
 	}
 	var out []map[string]any
 	for _, e := range elements {

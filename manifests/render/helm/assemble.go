@@ -5,13 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -25,11 +25,10 @@ func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
 		return nil, err
 	}
 	var all []manifests.Object
-	for _, name := range slices.Sorted(maps.Keys(out.Templates)) {
+	for name, text := range sortedmap.All(out.Templates) {
 		if ctx.Err() != nil {
 			return nil, j.stopped(context.Cause(ctx))
 		}
-		text := out.Templates[name]
 		if strings.HasSuffix(name, "NOTES.txt") || strings.TrimSpace(text) == "" {
 			continue
 		}

@@ -11,6 +11,8 @@ import (
 
 	"filippo.io/age"
 	"github.com/ProtonMail/go-crypto/openpgp"
+
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 // Keys are private keys that decrypt documents. The zero value has none. It returns errors that
@@ -47,8 +49,7 @@ var clouds = map[string]string{
 // bootstrap Secret may contain anything. Use Join to combine several Secrets.
 func ReadKeys(data map[string][]byte) (*Keys, error) {
 	k := &Keys{age: map[string]age.Identity{}}
-	for _, name := range slices.Sorted(maps.Keys(data)) {
-		content := data[name]
+	for name, content := range sortedmap.All(data) {
 		if len(content) > maxKeyFile {
 			if ext := path.Ext(name); ext == ".agekey" || ext == ".asc" {
 				return nil, fmt.Errorf("%s: is larger than %d bytes, the limit for a key file", name, maxKeyFile)

@@ -5,14 +5,13 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 // metadataKey is the field in which SOPS stores its metadata.
@@ -92,8 +91,8 @@ func embedded(u *unstructured.Unstructured) map[string][]byte {
 func (k *Keys) values(u *unstructured.Unstructured) (bool, error) {
 	found := embedded(u)
 	plain := make(map[string][]byte, len(found))
-	for _, key := range slices.Sorted(maps.Keys(found)) {
-		content, _, err := k.File(key, found[key])
+	for key, encrypted := range sortedmap.All(found) {
+		content, _, err := k.File(key, encrypted)
 		if err != nil {
 			return false, fmt.Errorf("data[%s] %w", key, err)
 		}

@@ -9,6 +9,8 @@ import (
 	"maps"
 	"path"
 	"slices"
+
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 // Tree is a read-only file tree. After it is built, it is safe for concurrent use.
@@ -137,8 +139,8 @@ func (t *Tree) ReadDir(name string) ([]fs.DirEntry, error) {
 		entries[child] = fs.FileInfoToDirEntry(i)
 	}
 	sorted := make([]fs.DirEntry, 0, len(entries))
-	for _, child := range slices.Sorted(maps.Keys(entries)) {
-		sorted = append(sorted, entries[child])
+	for _, entry := range sortedmap.All(entries) {
+		sorted = append(sorted, entry)
 	}
 	return sorted, nil
 }

@@ -3,7 +3,6 @@ package loss
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
@@ -127,8 +127,7 @@ func (p pruning) whyReplaced(l *verify.Live) string {
 	if definition, found := p.inCommit[l.AppliedBy]; found && changed && nested.Bool(definition.Object, "spec", "force") {
 		return fmt.Sprintf("changes %s, and %s has force: true", l.ID, l.AppliedBy)
 	}
-	for _, key := range slices.Sorted(maps.Keys(next.GetAnnotations())) {
-		value := next.GetAnnotations()[key]
+	for key, value := range sortedmap.All(next.GetAnnotations()) {
 		if kinds.IsReplacing(key, value) && (changed || value != l.Annotations[key]) {
 			return fmt.Sprintf("replaces %s, because of the annotation %s", l.ID, key)
 		}

@@ -3,7 +3,6 @@ package template
 import (
 	"encoding/base64"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 
@@ -18,6 +17,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 // ResourceSetKind is the kind with which Cluster API applies add-ons.
@@ -74,8 +74,8 @@ func AddOnFiles(sources []Source) (files []AddOnFile) {
 		}
 		for _, field := range []string{"data", "stringData"} {
 			data := nested.Map(src.Object.Object, field)
-			for _, key := range slices.Sorted(maps.Keys(data)) {
-				files = append(files, AddOnFile{src, objectsIn(text(data[key]), kind == "Secret" && field == "data"), field, key})
+			for key, content := range sortedmap.All(data) {
+				files = append(files, AddOnFile{src, objectsIn(text(content), kind == "Secret" && field == "data"), field, key})
 			}
 		}
 	}

@@ -3,15 +3,14 @@ package template
 import (
 	"cmp"
 	"iter"
-	"maps"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 // OwnNames returns an InputError if the manifests of a drill have names or fixed addresses by which
@@ -45,8 +44,8 @@ func walk(path string, root any) iter.Seq[node] {
 func (n node) descend(yield func(node) bool) bool {
 	switch v := n.value.(type) {
 	case map[string]any:
-		for _, key := range slices.Sorted(maps.Keys(v)) {
-			child := node{below(n.path, key), key, v[key]}
+		for key, field := range sortedmap.All(v) {
+			child := node{below(n.path, key), key, field}
 			if !yield(child) || !child.descend(yield) {
 				return false
 			}
@@ -126,8 +125,8 @@ func partsOf(path string, in any) []part {
 		if _, described := v["metadata"].(map[string]any); described && text(v["apiVersion"]) != "" && text(v["kind"]) != "" {
 			out = append(out, part{path, v})
 		}
-		for _, key := range slices.Sorted(maps.Keys(v)) {
-			out = append(out, partsOf(below(path, key), v[key])...)
+		for key, field := range sortedmap.All(v) {
+			out = append(out, partsOf(below(path, key), field)...)
 		}
 	case []any:
 		for i, each := range v {

@@ -3,7 +3,6 @@ package template
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 // Setting is a flag that kubeadm passes to a component of Kubernetes. Feature gates in configuration
@@ -160,8 +160,8 @@ func segments(pointer string) []string { return strings.Split(strings.TrimPrefix
 // arguments returns the names and values in a map (v1beta1) or a list (v1beta2).
 func arguments(field any) (out [][2]string) {
 	byName, _ := field.(map[string]any)
-	for _, name := range slices.Sorted(maps.Keys(byName)) {
-		out = append(out, [2]string{name, text(byName[name])})
+	for name, value := range sortedmap.All(byName) {
+		out = append(out, [2]string{name, text(value)})
 	}
 	list, _ := field.([]any)
 	for _, entry := range list {
@@ -173,8 +173,8 @@ func arguments(field any) (out [][2]string) {
 
 func gateArguments(field any) (out [][2]string) {
 	gates, _ := field.(map[string]any)
-	for _, name := range slices.Sorted(maps.Keys(gates)) {
-		if on, ok := gates[name].(bool); ok { // in a patch, null removes the gate
+	for name, value := range sortedmap.All(gates) {
+		if on, ok := value.(bool); ok { // in a patch, null removes the gate
 			out = append(out, [2]string{"feature-gates", fmt.Sprintf("%s=%t", name, on)})
 		}
 	}

@@ -8,13 +8,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -22,6 +20,7 @@ import (
 
 	"k8s.io/utils/clock"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -75,8 +74,8 @@ func (g *goCommand) toolchain(ctx context.Context, dir string) (string, error) {
 		return "", fmt.Errorf("ask %s for its version: %w", g.path, err)
 	}
 	var b strings.Builder
-	for _, name := range slices.Sorted(maps.Keys(env)) {
-		fmt.Fprintf(&b, "%s=%s\n", name, env[name])
+	for name, value := range sortedmap.All(env) {
+		fmt.Fprintf(&b, "%s=%s\n", name, value)
 	}
 	return b.String(), nil
 }

@@ -7,13 +7,13 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/rogpeppe/go-internal/txtar"
+
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 //go:generate go run ../../../hack/recipegen ../../.. recipes.txtar
@@ -106,8 +106,8 @@ func (r recipe) sharesPackages() bool {
 // ldflags returns the flags in a fixed order, because they are part of the key.
 func (r recipe) ldflags() string {
 	flags := []string{"-s", "-w"}
-	for _, name := range slices.Sorted(maps.Keys(r.stamps)) {
-		flags = append(flags, "-X", name+"="+r.stamps[name])
+	for name, value := range sortedmap.All(r.stamps) {
+		flags = append(flags, "-X", name+"="+value)
 	}
 	return strings.Join(flags, " ")
 }
@@ -130,9 +130,9 @@ func (r recipe) key(toolchain string) string {
 		fmt.Fprintf(h, "%d:", len(data))
 		h.Write(data)
 	}
-	for _, name := range slices.Sorted(maps.Keys(r.files)) {
+	for name, content := range sortedmap.All(r.files) {
 		part([]byte(name))
-		part(bytes.TrimSpace(r.files[name]))
+		part(bytes.TrimSpace(content))
 	}
 	for _, s := range []string{toolchain, r.target, r.ldflags()} {
 		part([]byte(s))

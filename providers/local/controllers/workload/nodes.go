@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/cluster-api/util"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/providers/local/api"
 )
 
@@ -168,8 +169,8 @@ func compareNodes(pool *Pool, existing []corev1.Node) nodeChanges {
 			changes.resize = append(changes.resize, changed)
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(have)) {
-		changes.remove = append(changes.remove, have[name])
+	for _, node := range sortedmap.All(have) {
+		changes.remove = append(changes.remove, node)
 	}
 	return changes
 }
