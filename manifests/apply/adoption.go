@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
@@ -56,7 +57,7 @@ func (a *adopter) adopt(ctx context.Context) error {
 
 func (a *adopter) needsClasses() bool {
 	for id := range a.index {
-		if id.Group == "" && id.Kind == "PersistentVolumeClaim" {
+		if id.GroupKind() == index.Claim {
 			return true
 		}
 	}

@@ -46,7 +46,7 @@ func once(object manifests.Object) bool {
 // Job. It must stay until those are done.
 func supportsHook(object manifests.Object) bool {
 	id, hook := object.ID(), rulesOf(object).Hook
-	return hook != nil && hook.DeleteSucceeded && id.GroupKind() != (index.Job) &&
+	return hook != nil && hook.DeleteSucceeded && id.GroupKind() != index.Job &&
 		id.GroupKind() != (schema.GroupKind{Kind: "Pod"})
 }
 
@@ -58,7 +58,7 @@ func works(object manifests.Object) bool {
 
 // expires reports whether an object is a Job with a TTL.
 func expires(object manifests.Object) bool {
-	if id := object.ID(); id.Group != "batch" || id.Kind != "Job" {
+	if object.GroupKind() != index.Job {
 		return false
 	}
 	_, ok, _ := unstructured.NestedFieldNoCopy(object.Object, "spec", "ttlSecondsAfterFinished")

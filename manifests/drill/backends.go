@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -97,10 +95,10 @@ func outsideServices(d *draft) map[manifests.ID]bool {
 	for i, o := range d.objects {
 		switch id := o.ID(); {
 		case d.gone[i]:
-		case id.GroupKind() == schema.GroupKind{Kind: "Endpoints"}:
-			written[manifests.ID{Kind: "Service", Namespace: id.Namespace, Name: id.Name}] = true
-		case id.GroupKind() == schema.GroupKind{Group: "discovery.k8s.io", Kind: "EndpointSlice"}:
-			written[manifests.ID{Kind: "Service", Namespace: id.Namespace, Name: o.GetLabels()["kubernetes.io/service-name"]}] = true
+		case id.GroupKind() == index.Endpoints:
+			written[manifests.NewID(index.Service, id.Namespace, id.Name)] = true
+		case id.GroupKind() == index.EndpointSlice:
+			written[manifests.NewID(index.Service, id.Namespace, o.GetLabels()["kubernetes.io/service-name"])] = true
 		}
 	}
 	away := map[manifests.ID]bool{}
@@ -117,5 +115,5 @@ func outsideServices(d *draft) map[manifests.ID]bool {
 
 func serviceAt(m map[string]any, path ...string) manifests.ID {
 	ref := nested.Map(m, path...)
-	return manifests.ID{Kind: "Service", Namespace: nested.String(ref, "namespace"), Name: nested.String(ref, "name")}
+	return manifests.NewID(index.Service, nested.String(ref, "namespace"), nested.String(ref, "name"))
 }

@@ -102,7 +102,7 @@ func gateway(d *draft, i int) {
 
 // cloudGateway reports whether a cloud provider serves a Gateway class.
 func cloudGateway(d *draft, class string) bool {
-	if at, ok := classAt(d, schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "GatewayClass"}, class); ok {
+	if at, ok := classAt(d, index.GatewayClass, class); ok {
 		return beginsWith(cloudControllers, nested.String(d.objects[at].Object, "spec", "controllerName"))
 	}
 	return beginsWith(cloudGateways, class)

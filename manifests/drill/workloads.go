@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -50,7 +51,7 @@ func workloadOf(o manifests.Object, at int) *workload {
 }
 
 func (w *workload) account() manifests.ID {
-	return manifests.ID{Kind: "ServiceAccount", Namespace: w.id.Namespace, Name: workloads.ServiceAccount(w.pod)}
+	return manifests.NewID(index.ServiceAccount, w.id.Namespace, workloads.ServiceAccount(w.pod))
 }
 
 // triage decides how each workload runs in the drill, and knows afterwards which are stopped.

@@ -185,7 +185,7 @@ func allSettings(s *state) []manifests.Object {
 			all = append(all, o)
 		}
 	}
-	return append(all, s.List(schema.GroupKind{Group: argocd.Group, Kind: argocd.KindAppProject})...)
+	return append(all, s.List(index.AppProject)...)
 }
 
 // versionOf returns the content of the settings: labels, data and spec, but not the annotations.
@@ -249,7 +249,7 @@ func (t *argoTool) warnings() []string {
 
 // destinations returns the other clusters that Applications deploy to, and whether one deploys to this cluster.
 func (t *argoTool) destinations() (others []string, here bool) {
-	for _, o := range t.state.List(schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplication}) {
+	for _, o := range t.state.List(index.Application) {
 		switch cluster, known := t.elsewhere[o.ID()]; {
 		case cluster != "":
 			others = append(others, cluster)

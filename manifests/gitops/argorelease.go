@@ -6,11 +6,9 @@ import (
 	"regexp"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // argoImage matches the image of Argo CD in any registry.
@@ -18,7 +16,7 @@ var argoImage = regexp.MustCompile(`(?:^|/)argo-?cd:v?(\d+\.\d+\.\d+)`)
 
 // argoRelease returns the release of the repo-server in the manifests; "" if there is none.
 func argoRelease(s *state, namespace string) releases.Version {
-	for _, o := range s.List(schema.GroupKind{Group: "apps", Kind: "Deployment"}) {
+	for _, o := range s.List(index.Deployment) {
 		if !strings.HasSuffix(o.GetName(), "repo-server") || cmp.Or(o.GetNamespace(), namespace) != namespace {
 			continue
 		}
@@ -36,7 +34,7 @@ func (t *argoTool) report(r *Result) {
 	if len(t.used) == 0 {
 		return
 	}
-	for _, o := range t.state.List(schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplication}) {
+	for _, o := range t.state.List(index.Application) {
 		if _, ok := t.generated[o.ID()]; ok {
 			r.Generated = append(r.Generated, o)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // attempt is the result of expanding a definition.
@@ -85,7 +86,7 @@ func (last attempts) makers(s *state) map[manifests.ID]manifests.Maker {
 	all := map[manifests.ID]manifests.Maker{}
 	for id, a := range last {
 		switch {
-		case id.GroupKind() == fluxInstance: // only its operator renders the controllers of Flux
+		case id.GroupKind() == index.FluxInstance: // only its operator renders the controllers of Flux
 		case a.declared != nil && len(a.declared.leftOut) == 0:
 			all[id] = manifests.Expanded
 		case a.skipped != nil && suspended(s.objects[id].object):

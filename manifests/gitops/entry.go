@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -106,7 +107,7 @@ func builtByFlux(ctx context.Context, snap *source.Snapshot, paths []string, o r
 func syncs(dir string) func(manifests.Object) bool {
 	return func(o manifests.Object) bool {
 		field := []string{"spec", "path"}
-		if gk := o.GroupKind(); gk == fluxInstance {
+		if gk := o.GroupKind(); gk == index.FluxInstance {
 			field = []string{"spec", "sync", "path"}
 		} else if !flux.Defines(gk) || gk.Kind != "Kustomization" {
 			return false
@@ -170,7 +171,7 @@ func (d *driver) handOver(def manifests.ID, x *declaration) {
 	before := len(d.given)
 	d.given = slices.DeleteFunc(d.given, func(o manifests.Object) bool {
 		id := o.ID()
-		return o.Origin.Unit == x.Path && !kept[id] && x.read.objects[id].object == nil && id.GroupKind() != fluxInstance
+		return o.Origin.Unit == x.Path && !kept[id] && x.read.objects[id].object == nil && id.GroupKind() != index.FluxInstance
 	})
 	if len(d.given) < before {
 		d.restate()

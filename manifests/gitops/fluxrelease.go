@@ -7,12 +7,11 @@ import (
 	"strconv"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // fluxController is a controller of Flux as the manifests install it.
@@ -37,7 +36,7 @@ var (
 // between the minor versions of Flux and of the controller.
 func findController(s *state, name string, behind int) (c fluxController) {
 	var ids []manifests.ID
-	for id := range s.kinds[schema.GroupKind{Group: "apps", Kind: "Deployment"}] {
+	for id := range s.kinds[index.Deployment] {
 		if id.Name == name {
 			ids = append(ids, id)
 		}
@@ -49,7 +48,7 @@ func findController(s *state, name string, behind int) (c fluxController) {
 		}
 		return c
 	}
-	for _, o := range s.List(fluxInstance) {
+	for _, o := range s.List(index.FluxInstance) {
 		c.settings = fmt.Sprint(o.Object["spec"])
 		version := nested.String(o.Object, "spec", "distribution", "version")
 		if m := fixedMinor.FindStringSubmatch(version); m != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -106,7 +107,7 @@ func (f loginFinder) fluxLogins() (all []Login) {
 		}
 		l := Login{Reader: o.ID(), URL: nested.String(spec, "url")}
 		if name := nested.String(spec, "secretRef", "name"); name != "" {
-			l.Secret = manifests.ID{Kind: "Secret", Namespace: o.GetNamespace(), Name: name}
+			l.Secret = manifests.NewID(index.Secret, o.GetNamespace(), name)
 			secret, found := f.cluster.state.Get(l.Secret)
 			if !found || render.Sealed(secret.Object) || hasAny(secret.SecretData(), foreignInFlux) {
 				continue

@@ -318,7 +318,7 @@ func (m *merger) ownInstallation(p *planned, o manifests.Object) bool {
 		return false
 	}
 	switch id := o.ID(); id.GroupKind() {
-	case render.CRDKind:
+	case index.CRD:
 		return reader.owns(manifests.DefinedKind(o.Object))
 	case index.Namespace:
 		argo, isArgo := reader.(*argoTool)

@@ -13,13 +13,12 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // operatorGroup is the API group of the Flux Operator.
 const operatorGroup = "fluxcd.controlplane.io"
-
-var fluxInstance = schema.GroupKind{Group: operatorGroup, Kind: "FluxInstance"}
 
 // operatorTool expands the kinds of the Flux Operator. For a FluxInstance, the operator installs
 // Flux and creates the source and the Kustomization from spec.sync, like "flux bootstrap". For a
@@ -32,10 +31,12 @@ type operatorTool struct {
 	closed bool
 }
 
-func (operatorTool) name() string                     { return "the Flux Operator" }
-func (operatorTool) owns(schema.GroupKind) bool       { return false }
-func (operatorTool) defines(gk schema.GroupKind) bool { return gk == fluxInstance || gk == resourceSet }
-func (operatorTool) begin(*state)                     {}
+func (operatorTool) name() string               { return "the Flux Operator" }
+func (operatorTool) owns(schema.GroupKind) bool { return false }
+func (operatorTool) defines(gk schema.GroupKind) bool {
+	return gk == index.FluxInstance || gk == resourceSet
+}
+func (operatorTool) begin(*state) {}
 func (operatorTool) content(def manifests.Object) any {
 	return []any{def.Object["spec"], def.GetAnnotations()[reconciles]}
 }

@@ -13,7 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
-	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // reads wraps the state and records every lookup. When another unit changes an object that a unit
@@ -45,7 +45,7 @@ func (r *reads) Get(id manifests.ID) (manifests.Object, bool) {
 // kinds set AsksForKinds.
 func (r *reads) List(gk schema.GroupKind) []manifests.Object {
 	all := r.state.List(gk)
-	if gk != render.CRDKind {
+	if gk != index.CRD {
 		r.lists[gk] = r.state.digest(gk)
 	}
 	return all

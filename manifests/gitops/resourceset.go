@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
@@ -272,7 +273,7 @@ func (spec resourceSetSpec) order(def manifests.Object, where string, d *declara
 		switch {
 		case gk == resourceSet || flux.Defines(gk):
 			d.Unit.After = append(d.Unit.After, manifests.Dependency{Unit: unitName(id), Reason: "spec.dependsOn"})
-		case gk != render.CRDKind:
+		case gk != index.CRD:
 			d.Warnings = append(d.Warnings, manifests.Warningf("%s: spec.dependsOn[%d]: Refloat waits for %s %s only if an object refers "+
 				"to it", where, i, dep.Kind, dep.Name))
 			continue

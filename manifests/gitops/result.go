@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/validity"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -266,7 +267,7 @@ func (d *driver) empty() (all []manifests.Object) {
 	}
 	for _, id := range d.attempt.ids() {
 		x := d.attempt[id].declared
-		if x != nil && len(x.Objects)+len(x.leftOut) == 0 && id.GroupKind() != fluxInstance {
+		if x != nil && len(x.Objects)+len(x.leftOut) == 0 && id.GroupKind() != index.FluxInstance {
 			all = append(all, d.state.objects[id].object)
 		}
 	}

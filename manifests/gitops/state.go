@@ -12,10 +12,10 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
-	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // state contains the current rendering of each object while definitions are expanded. It implements
@@ -89,7 +89,7 @@ func (s *state) define(o manifests.Object) {
 		s.scopes[k.GroupKind] = k.Namespaced
 	}
 	s.subscribe(o)
-	if o.GroupKind() != render.CRDKind {
+	if o.GroupKind() != index.CRD {
 		return
 	}
 	s.scopes[manifests.DefinedKind(o.Object)] = nested.String(o.Object, "spec", "scope") == "Namespaced"
@@ -153,5 +153,5 @@ func (s *state) unread() []string {
 
 // operated reports whether the Flux Operator will install the kind.
 func (s *state) operated(gk schema.GroupKind) bool {
-	return flux.Owns(gk) && len(s.kinds[fluxInstance]) > 0
+	return flux.Owns(gk) && len(s.kinds[index.FluxInstance]) > 0
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -49,7 +50,7 @@ func (n *planner) units(paths []manifests.Unit, static []manifests.Object, argo 
 		effective := n.state.objects[id]
 		p := &planned{Unit: a.declared.Unit, def: id, declared: a.declared, parent: effective.object.Origin.Unit}
 		p.Origin = effective.object.Origin
-		if maker := n.turns[effective.turn]; maker.GroupKind() == fluxInstance && !n.attempt.leaves() {
+		if maker := n.turns[effective.turn]; maker.GroupKind() == index.FluxInstance && !n.attempt.leaves() {
 			p.Definition = maker // Refloat applies this object, and the tool generates the definition from it
 		}
 		n.all = append(n.all, p)
@@ -76,7 +77,7 @@ func (n *planner) cycle() error {
 		for id := start; ; {
 			names = append(names, unitName(id))
 			parent := n.turns[n.state.objects[id].turn]
-			if parent == (manifests.ID{}) || parent == id || parent.GroupKind() == fluxInstance {
+			if parent == (manifests.ID{}) || parent == id || parent.GroupKind() == index.FluxInstance {
 				break // a state path, or a unit that manages itself, such as the synced path of a FluxInstance
 			}
 			if parent.Kind == argocd.KindApplicationSet && n.turns[n.state.objects[parent].turn] == id {

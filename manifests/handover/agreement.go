@@ -8,21 +8,15 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 const sourceGroup = "source.toolkit.fluxcd.io"
-
-var (
-	applicationKind    = schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplication}
-	applicationSetKind = schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplicationSet}
-	fluxInstanceKind   = schema.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
-)
 
 // subject is an object in whose status a tool has to agree: a definition, or a source of Flux.
 type subject struct {
@@ -43,7 +37,7 @@ type subject struct {
 // subjects returns the definitions that the cluster will have, and the sources of Flux. It leaves out optional ones.
 func (p Plan) subjects() (all []subject) {
 	applied := byID(p.Objects)
-	operated := slices.ContainsFunc(p.Objects, func(o manifests.Object) bool { return o.GroupKind() == fluxInstanceKind })
+	operated := slices.ContainsFunc(p.Objects, func(o manifests.Object) bool { return o.GroupKind() == index.FluxInstance })
 	units := map[string]manifests.Unit{}
 	for _, u := range p.Order.Units {
 		units[u.Name] = u
@@ -61,7 +55,7 @@ func (p Plan) subjects() (all []subject) {
 		if h.AtCommit {
 			s.commit = p.Commit
 		}
-		if by := units[h.Unit].Definition; by.GroupKind() == applicationSetKind {
+		if by := units[h.Unit].Definition; by.GroupKind() == index.ApplicationSet {
 			s.generator = by
 		}
 		definition, isApplied := applied[cmp.Or(s.generator, s.id)]
@@ -115,7 +109,7 @@ func (l live) opinions(subjects []subject) []opinion {
 		switch u := l[s.id]; {
 		case u == nil:
 			all[i] = l.ofMissing(s, len(cutOff) > 0)
-		case s.id.GroupKind() == applicationKind:
+		case s.id.GroupKind() == index.Application:
 			all[i] = ofApplication(s, u)
 		case s.id.Group == sourceGroup:
 			all[i] = ofSource(u, cutOff[s.id])

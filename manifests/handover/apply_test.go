@@ -33,7 +33,7 @@ var (
 	withFlux        = []string{"tools", "flux"}
 	helmReleaseKind = schema.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
 	helmReleases    = schema.GroupVersionResource{Group: helmReleaseKind.Group, Version: "v2", Resource: "helmreleases"}
-	fluxInstances   = schema.GroupVersionResource{Group: fluxInstanceKind.Group, Version: "v1", Resource: "fluxinstances"}
+	fluxInstances   = schema.GroupVersionResource{Group: index.FluxInstance.Group, Version: "v1", Resource: "fluxinstances"}
 	gitRepositories = schema.GroupVersionResource{Group: sourceGroup, Version: "v1", Resource: "gitrepositories"}
 )
 
@@ -366,7 +366,7 @@ spec: {syncWindows: [{kind: deny, schedule: "0 0 * * *", duration: 8h, applicati
 // assertTakenBack checks that a run leaves the Application db to Argo CD, and applies it itself when it has this status.
 func assertTakenBack(t *testing.T, p Plan, namespace, status string) {
 	t.Helper()
-	applications := schema.GroupVersionResource{Group: applicationKind.Group, Version: "v1alpha1", Resource: "applications"}
+	applications := schema.GroupVersionResource{Group: index.Application.Group, Version: "v1alpha1", Resource: "applications"}
 	exists := func() bool {
 		_, err := in(secrets.GroupVersionResource, namespace).Get(t.Context(), "db", metav1.GetOptions{})
 		return err == nil

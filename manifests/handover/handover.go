@@ -23,6 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
 
@@ -159,7 +160,7 @@ func (p Plan) applications() map[string]manifests.Object {
 	}
 	definitions := byID(slices.Concat(p.Rendering.Objects, p.Rendering.Generated))
 	for _, h := range p.handovers() {
-		if app, found := definitions[h.Definition]; found && h.Definition.GroupKind() == applicationKind {
+		if app, found := definitions[h.Definition]; found && h.Definition.GroupKind() == index.Application {
 			all[h.Unit] = app
 		}
 	}

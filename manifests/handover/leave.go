@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
 
@@ -87,7 +88,7 @@ func isInfrastructure(id manifests.ID, argoNamespace string) bool {
 	switch {
 	case id.Kind == "Namespace", id.Group == "rbac.authorization.k8s.io":
 		return false
-	case id.Kind == "DaemonSet", id.GroupKind() == applicationKind, id.GroupKind() == applicationSetKind:
+	case id.Kind == "DaemonSet", id.GroupKind() == index.Application, id.GroupKind() == index.ApplicationSet:
 		return true
 	}
 	return id.Namespace == "" || id.Namespace == "kube-system" || id.Namespace == argoNamespace
@@ -105,7 +106,7 @@ func (p Plan) without(objects []manifests.Object, o order.Options, unit string) 
 		return slices.ContainsFunc(u.After, func(d manifests.Dependency) bool { return d.Unit == unit })
 	})
 	hasWindow := slices.ContainsFunc(p.handovers(), func(h gitops.Handover) bool { return h.Unit == unit && h.HasWindow })
-	if awaited && (hasWindow || definition.GroupKind() != applicationKind) {
+	if awaited && (hasWindow || definition.GroupKind() != index.Application) {
 		return nil, o, false
 	}
 	o.Units = slices.Clone(o.Units)

@@ -66,7 +66,7 @@ func (r *releases) before(ctx context.Context, c *cluster.Client, o manifests.Ob
 		err = r.prepareHelmRelease(ctx, c, h, o, resource)
 	case o.GroupKind() == index.FluxKustomization && r.suspended:
 		err = r.prepareKustomization(ctx, c, o, resource)
-	case o.GroupKind() == fluxInstanceKind:
+	case o.GroupKind() == index.FluxInstance:
 		err = r.prepareFluxInstance(ctx, c, o, resource)
 	}
 	if _, conflict := errors.AsType[*recordError](err); conflict {

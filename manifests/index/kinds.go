@@ -2,15 +2,24 @@ package index
 
 import "k8s.io/apimachinery/pkg/runtime/schema"
 
-// The kinds of Kubernetes that several packages ask for.
+// The kinds of Kubernetes, Flux and Argo CD that several packages ask for.
 var (
 	APIService         = schema.ParseGroupKind("APIService.apiregistration.k8s.io")
+	Application        = schema.ParseGroupKind("Application.argoproj.io")
+	ApplicationSet     = schema.ParseGroupKind("ApplicationSet.argoproj.io")
+	AppProject         = schema.ParseGroupKind("AppProject.argoproj.io")
 	Claim              = schema.ParseGroupKind("PersistentVolumeClaim")
 	ClusterRole        = schema.ParseGroupKind("ClusterRole.rbac.authorization.k8s.io")
 	ClusterRoleBinding = schema.ParseGroupKind("ClusterRoleBinding.rbac.authorization.k8s.io")
 	ConfigMap          = schema.ParseGroupKind("ConfigMap")
 	CRD                = schema.ParseGroupKind("CustomResourceDefinition.apiextensions.k8s.io")
+	Deployment         = schema.ParseGroupKind("Deployment.apps")
+	Endpoints          = schema.ParseGroupKind("Endpoints")
+	EndpointSlice      = schema.ParseGroupKind("EndpointSlice.discovery.k8s.io")
+	FluxInstance       = schema.ParseGroupKind("FluxInstance.fluxcd.controlplane.io")
 	FluxKustomization  = schema.ParseGroupKind("Kustomization.kustomize.toolkit.fluxcd.io")
+	GatewayClass       = schema.ParseGroupKind("GatewayClass.gateway.networking.k8s.io")
+	HelmRelease        = schema.ParseGroupKind("HelmRelease.helm.toolkit.fluxcd.io")
 	Ingress            = schema.ParseGroupKind("Ingress.networking.k8s.io")
 	IngressClass       = schema.ParseGroupKind("IngressClass.networking.k8s.io")
 	Job                = schema.ParseGroupKind("Job.batch")
@@ -18,9 +27,11 @@ var (
 	MutatingWebhooks   = schema.ParseGroupKind("MutatingWebhookConfiguration.admissionregistration.k8s.io")
 	Namespace          = schema.ParseGroupKind("Namespace")
 	NetworkPolicy      = schema.ParseGroupKind("NetworkPolicy.networking.k8s.io")
+	PriorityClass      = schema.ParseGroupKind("PriorityClass.scheduling.k8s.io")
 	ResourceQuota      = schema.ParseGroupKind("ResourceQuota")
 	Role               = schema.ParseGroupKind("Role.rbac.authorization.k8s.io")
 	RoleBinding        = schema.ParseGroupKind("RoleBinding.rbac.authorization.k8s.io")
+	RuntimeClass       = schema.ParseGroupKind("RuntimeClass.node.k8s.io")
 	Secret             = schema.ParseGroupKind("Secret")
 	Service            = schema.ParseGroupKind("Service")
 	ServiceAccount     = schema.ParseGroupKind("ServiceAccount")

@@ -113,7 +113,7 @@ func oldAddresses(c *checker) {
 	known := kinds.Collect(func(p *kinds.Product) []kinds.Address { return p.ClusterAddresses })
 	together := map[cause][]*item{}
 	for _, it := range c.Items {
-		if it.Is(index.CRD) || it.ID.Group == applicationKind.Group || it.Labels["argocd.argoproj.io/secret-type"] != "" {
+		if it.Is(index.CRD) || it.ID.Group == index.Application.Group || it.Labels["argocd.argoproj.io/secret-type"] != "" {
 			continue
 		}
 		manifests.EachText(it.Unstructured, func(field func() string, text string) {

@@ -89,7 +89,7 @@ func neededByTool(c *checker, f Finding) Need {
 	switch id := f.missing; {
 	case f.Rule == "missing-definition" && (f.Subject == fluxTool.name || f.Subject == argoTool.name):
 		return Need{What: f.Subject}
-	case f.Rule == "missing-definition" && f.Object.Group == fluxInstanceKind.Group && len(c.OfKind(fluxInstanceKind)) > 0:
+	case f.Rule == "missing-definition" && f.Object.Group == index.FluxInstance.Group && len(c.OfKind(index.FluxInstance)) > 0:
 		return Need{What: "the Flux Operator"}
 	case f.Rule == "missing-namespace" && toolIn(c, id.Name) != "":
 		return object(id, "for "+toolIn(c, id.Name))
@@ -106,9 +106,9 @@ func toolIn(c *checker, namespace string) string {
 	for _, it := range c.Items {
 		switch {
 		case it.ID.Namespace != namespace:
-		case it.Is(fluxInstanceKind), namespace == flux.Bootstrap && flux.Owns(it.ID.GroupKind()):
+		case it.Is(index.FluxInstance), namespace == flux.Bootstrap && flux.Owns(it.ID.GroupKind()):
 			return fluxTool.name
-		case (it.Is(applicationKind) || it.Is(applicationSetKind)) && argoNamespace.MatchString(namespace):
+		case (it.Is(index.Application) || it.Is(index.ApplicationSet)) && argoNamespace.MatchString(namespace):
 			return argoTool.name
 		}
 	}
@@ -120,7 +120,7 @@ func readsRoot(c *checker, secret manifests.ID) bool {
 	for _, it := range c.Items {
 		switch {
 		case it.ID.Namespace != secret.Namespace:
-		case it.Is(fluxInstanceKind) && nested.String(it.Spec, "sync", "pullSecret") == secret.Name:
+		case it.Is(index.FluxInstance) && nested.String(it.Spec, "sync", "pullSecret") == secret.Name:
 			return true
 		case it.ID.Group == sourceGroup && nested.String(it.Spec, "secretRef", "name") == secret.Name && rootSource(c, it):
 			return true

@@ -50,7 +50,7 @@ func gitopsReferences(r reader) {
 			r.local(gk, nested.String(v, "name"), "it takes values from", optionally(nested.Bool(v, "optional")))
 		}
 	}
-	if r.from.Is(index.FluxKustomization) || r.from.Is(helmReleaseKind) {
+	if r.from.Is(index.FluxKustomization) || r.from.Is(index.HelmRelease) {
 		r.local(index.ServiceAccount, nested.String(spec, "serviceAccountName"), "it is applied as", running)
 	}
 }
@@ -66,7 +66,7 @@ func (r reader) source(ref map[string]any) {
 
 // fluxDependencies returns the objects in dependsOn of a Flux object.
 func fluxDependencies(it *item) []manifests.ID {
-	if !it.Is(index.FluxKustomization) && !it.Is(helmReleaseKind) {
+	if !it.Is(index.FluxKustomization) && !it.Is(index.HelmRelease) {
 		return nil
 	}
 	var out []manifests.ID

@@ -100,7 +100,7 @@ func undefined(c *checker, it *item) (finding, bool) {
 	switch gk, by := it.ID.GroupKind(), c.installer(it.ID.Group); {
 	case c.Aggregated[it.GVK.GroupVersion()] != nil:
 		return finding{}, false
-	case flux.Owns(gk) && len(c.OfKind(fluxInstanceKind)) > 0: // the Flux Operator installs it
+	case flux.Owns(gk) && len(c.OfKind(index.FluxInstance)) > 0: // the Flux Operator installs it
 		return finding{}, false
 	case by != nil:
 		return finding{rule: "missing-definition", severity: Warning, why: "This is a problem only if the CRD is not installed that way.",
@@ -176,12 +176,12 @@ func madeNamespaces(c *checker) map[string]bool {
 	for secret := range c.bootstrapSecrets {
 		made[secret.Namespace] = true
 	}
-	for _, it := range c.OfKind(applicationKind) {
+	for _, it := range c.OfKind(index.Application) {
 		if contains(nested.Strings(it.Spec, "syncPolicy", "syncOptions"), "CreateNamespace=true") {
 			made[nested.String(it.Spec, "destination", "namespace")] = true
 		}
 	}
-	for _, it := range c.OfKind(helmReleaseKind) {
+	for _, it := range c.OfKind(index.HelmRelease) {
 		if nested.Bool(it.Spec, "install", "createNamespace") {
 			made[nested.String(it.Spec, "targetNamespace")] = true
 		}

@@ -48,11 +48,11 @@ var expectations = map[schema.GroupKind]expectation{
 		given: func(id manifests.ID) bool {
 			return prefixed("system:", "kubeadm:")(id) || named("cluster-admin", "admin", "edit", "view")(id)
 		}},
-	priorityClassKind:  {rule: "missing-priority-class", given: named("system-cluster-critical", "system-node-critical")},
-	runtimeClassKind:   {rule: "missing-runtime-class", caveat: named("gvisor", "nvidia", "kata", "kata-containers", "runsc")},
-	index.StorageClass: {rule: "missing-storage-class", caveat: func(id manifests.ID) bool { return platformOfClass(id.Name) != "" }},
-	index.IngressClass: {rule: "missing-ingress-class"},
-	gatewayClassKind:   {rule: "missing-gateway-class", given: givenGatewayClass},
+	index.PriorityClass: {rule: "missing-priority-class", given: named("system-cluster-critical", "system-node-critical")},
+	index.RuntimeClass:  {rule: "missing-runtime-class", caveat: named("gvisor", "nvidia", "kata", "kata-containers", "runsc")},
+	index.StorageClass:  {rule: "missing-storage-class", caveat: func(id manifests.ID) bool { return platformOfClass(id.Name) != "" }},
+	index.IngressClass:  {rule: "missing-ingress-class"},
+	index.GatewayClass:  {rule: "missing-gateway-class", given: givenGatewayClass},
 
 	{Group: "resource.k8s.io", Kind: "ResourceClaim"}:          {rule: "missing-claim"},
 	{Group: "resource.k8s.io", Kind: "ResourceClaimTemplate"}:  {rule: "missing-claim"},

@@ -107,7 +107,7 @@ func (s *state) mayComeWithOpenShift(id manifests.ID) bool {
 		return false
 	}
 	switch id.GroupKind() {
-	case index.ClusterRole, priorityClassKind, index.StorageClass, index.IngressClass, runtimeClassKind:
+	case index.ClusterRole, index.PriorityClass, index.StorageClass, index.IngressClass, index.RuntimeClass:
 		return true
 	case index.Role, index.ServiceAccount, index.ConfigMap:
 		_, made := s.produced.NamespaceMaker(id.Namespace)

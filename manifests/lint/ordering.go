@@ -134,7 +134,8 @@ func createdByUnit(c *checker, ns *item) bool {
 
 // blocking contains kinds that pods need to start.
 var blocking = map[schema.GroupKind]bool{
-	index.Secret: true, index.ConfigMap: true, index.ServiceAccount: true, index.Claim: true, priorityClassKind: true, runtimeClassKind: true,
+	index.Secret: true, index.ConfigMap: true, index.ServiceAccount: true, index.Claim: true,
+	index.PriorityClass: true, index.RuntimeClass: true,
 }
 
 func contradiction(c *checker, it, needed *item, severity Severity, how string) {

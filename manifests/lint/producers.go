@@ -117,7 +117,7 @@ func (p *products) has(id manifests.ID) bool {
 var producers = map[schema.GroupKind]func(*products, *item){
 	index.StatefulSet: templateClaims, index.Role: grantedWrites, index.ClusterRole: grantedWrites,
 	flux.GeneratorKind: func(p *products, it *item) { p.generators = append(p.generators, it.Object) },
-	fluxInstanceKind: func(p *products, it *item) {
+	index.FluxInstance: func(p *products, it *item) {
 		syncName := cmp.Or(nested.String(it.Spec, "sync", "name"), it.ID.Namespace)
 		p.make(schema.GroupKind{Group: sourceGroup, Kind: nested.String(it.Spec, "sync", "kind")}, it.ID.Namespace, syncName)
 	},

@@ -170,7 +170,7 @@ func ingressReferences(r reader) {
 }
 
 func gatewayReferences(r reader) {
-	r.add(gatewayClassKind, "", nested.String(r.from.Spec, "gatewayClassName"), "its class is")
+	r.add(index.GatewayClass, "", nested.String(r.from.Spec, "gatewayClassName"), "its class is")
 	for _, l := range nested.Maps(r.from.Spec, "listeners") {
 		for _, c := range nested.Maps(l, "tls", "certificateRefs") {
 			if kind := cmp.Or(nested.String(c, "kind"), "Secret"); kind == "Secret" && nested.String(c, "group") == "" {

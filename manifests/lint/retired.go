@@ -123,7 +123,7 @@ func retiredAddresses(c *checker, it *item) {
 			reportRetired(c, it, row, field, "the address in "+field, caveat)
 		}
 	}
-	if it.Is(applicationKind) {
+	if it.Is(index.Application) {
 		sources := nested.Maps(it.Spec, "sources")
 		if len(sources) == 0 { // otherwise Argo CD ignores spec.source
 			sources = append(sources, nested.Map(it.Spec, "source"))

@@ -37,19 +37,7 @@ type state struct {
 	definedAt map[string]manifests.Origin
 }
 
-var (
-	endpointsKind      = schema.GroupKind{Kind: "Endpoints"}
-	sliceKind          = schema.GroupKind{Group: "discovery.k8s.io", Kind: "EndpointSlice"}
-	priorityClassKind  = schema.GroupKind{Group: "scheduling.k8s.io", Kind: "PriorityClass"}
-	runtimeClassKind   = schema.GroupKind{Group: "node.k8s.io", Kind: "RuntimeClass"}
-	gatewayClassKind   = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "GatewayClass"}
-	gatewayKind        = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "Gateway"}
-	helmReleaseKind    = schema.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
-	fluxInstanceKind   = schema.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
-	applicationKind    = schema.GroupKind{Group: "argoproj.io", Kind: "Application"}
-	applicationSetKind = schema.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
-	projectKind        = schema.GroupKind{Group: "argoproj.io", Kind: "AppProject"}
-)
+var gatewayKind = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "Gateway"}
 
 // newState sorts the objects, so that the result does not depend on the input order.
 func newState(in Input) *state {
@@ -109,7 +97,7 @@ func (s *state) findOpaque(units []manifests.Unit, faults []Fault) {
 	for _, u := range units {
 		expanded[u.Definition], s.definedAt[u.Name] = !u.Delegated(), u.Origin
 	}
-	for _, it := range s.OfKind(helmReleaseKind, index.FluxKustomization, applicationKind, applicationSetKind) {
+	for _, it := range s.OfKind(index.HelmRelease, index.FluxKustomization, index.Application, index.ApplicationSet) {
 		if !expanded[it.ID] {
 			s.opaque = append(s.opaque, it)
 		}
@@ -164,13 +152,13 @@ func (s *state) cannotContain(to manifests.ID) []*item {
 	if !flux.Owns(to.GroupKind()) {
 		return nil
 	}
-	return slices.Clone(s.OfKind(helmReleaseKind))
+	return slices.Clone(s.OfKind(index.HelmRelease))
 }
 
 // targetsOf returns the namespaces that the object can install to. An empty list means all
 // namespaces.
 func targetsOf(it *item) []string {
-	if it.Is(helmReleaseKind) {
+	if it.Is(index.HelmRelease) {
 		return []string{cmp.Or(nested.String(it.Spec, "targetNamespace"), it.ID.Namespace)}
 	}
 	if r := it.Facts().Release; r != nil {
@@ -193,7 +181,7 @@ func (s *state) definedBy(group string) []*item {
 	project := strings.TrimSuffix(group, path.Ext(group)) // cert-manager for acme.cert-manager.io
 	project = project[strings.LastIndex(project, ".")+1:]
 	// The other projects of Argo share the API group of Argo CD.
-	ofArgo := group == applicationKind.Group
+	ofArgo := group == index.Application.Group
 	return likeliest(s.opaqueWith(func(it *item) bool { return t == "" || ofArgo || t != tool(it.ID.Group) }), project)
 }
 

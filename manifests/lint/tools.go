@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // gitopsTool is a GitOps tool that can be installed from outside of the repository.
@@ -25,9 +26,9 @@ func (s *state) uninstalled(gk schema.GroupKind) *gitopsTool {
 	switch {
 	case defined || known || s.subscribed(gk.Group):
 		return nil
-	case flux.Owns(gk) && len(s.OfKind(fluxInstanceKind)) == 0: // the Flux Operator would install it
+	case flux.Owns(gk) && len(s.OfKind(index.FluxInstance)) == 0: // the Flux Operator would install it
 		return fluxTool
-	case gk == applicationKind, gk == applicationSetKind, gk == projectKind:
+	case gk == index.Application, gk == index.ApplicationSet, gk == index.AppProject:
 		return argoTool
 	}
 	return nil

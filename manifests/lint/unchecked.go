@@ -6,6 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // NotChecked is the rule for the parts of a repository that were not read.
@@ -83,9 +84,9 @@ func emptyDefinitions(c *checker) {
 			return u.Name == o.Origin.Unit && u.Definition == manifests.ID{}
 		})
 		switch {
-		case written && inPath && it.Is(applicationKind) && !strings.Contains("/"+o.Origin.File, "/templates/"): // else a chart is the root
+		case written && inPath && it.Is(index.Application) && !strings.Contains("/"+o.Origin.File, "/templates/"): // else a chart is the root
 			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})
-		case it.Is(applicationSetKind):
+		case it.Is(index.ApplicationSet):
 			c.report(it, finding{rule: NotChecked, subject: "no Application", message: "{} generates no Application",
 				fix: "Check its generators. If one selects clusters, pass their Secrets with --bootstrap-file."})
 		default:

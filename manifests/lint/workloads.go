@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/index"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
@@ -66,10 +67,10 @@ func (s *state) selfMade(service *item) bool {
 	if len(nested.StringMap(service.Spec, "selector")) > 0 {
 		return false
 	}
-	if s.Find(endpointsKind, service.ID.Namespace, service.ID.Name) != nil {
+	if s.Find(index.Endpoints, service.ID.Namespace, service.ID.Name) != nil {
 		return true
 	}
-	for _, slice := range s.OfKind(sliceKind) {
+	for _, slice := range s.OfKind(index.EndpointSlice) {
 		if slice.ID.Namespace == service.ID.Namespace && slice.Labels["kubernetes.io/service-name"] == service.ID.Name {
 			return true
 		}

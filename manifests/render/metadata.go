@@ -9,9 +9,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 )
 
-// CRDKind is the kind of a CustomResourceDefinition.
-var CRDKind = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
-
 // DefinedScopes returns the kinds that the CustomResourceDefinitions among the objects define. The value is true for a
 // namespaced kind.
 func DefinedScopes(objects []manifests.Object) map[schema.GroupKind]bool {

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // setByServer are metadata fields that only an API server can set. Exported manifests contain them.
@@ -88,23 +89,16 @@ func dropEmpty(metadata map[string]any) {
 // isCRD reports whether the object is a CustomResourceDefinition. Generated ones often have an
 // empty status, which is removed without a warning.
 func isCRD(o *manifests.Object) bool {
-	return o.GroupKind() == CRDKind
+	return o.GroupKind() == index.CRD
 }
 
 // clusterScoped reports whether the object is of a built-in cluster-scoped kind that may occur next
 // to Cluster API manifests.
 func clusterScoped(o *manifests.Object) bool {
 	switch o.GroupKind() {
-	case schema.GroupKind{Kind: "Namespace"}, schema.GroupKind{Kind: "Node"}, schema.GroupKind{Kind: "PersistentVolume"},
-		CRDKind,
-		schema.GroupKind{Group: "apiregistration.k8s.io", Kind: "APIService"},
-		schema.GroupKind{Group: "rbac.authorization.k8s.io", Kind: "ClusterRole"},
-		schema.GroupKind{Group: "rbac.authorization.k8s.io", Kind: "ClusterRoleBinding"},
-		schema.GroupKind{Group: "storage.k8s.io", Kind: "StorageClass"},
-		schema.GroupKind{Group: "storage.k8s.io", Kind: "CSIDriver"},
-		schema.GroupKind{Group: "scheduling.k8s.io", Kind: "PriorityClass"},
-		schema.GroupKind{Group: "networking.k8s.io", Kind: "IngressClass"},
-		schema.GroupKind{Group: "node.k8s.io", Kind: "RuntimeClass"}:
+	case index.APIService, index.ClusterRole, index.ClusterRoleBinding, index.CRD, index.IngressClass, index.Namespace,
+		index.PriorityClass, index.RuntimeClass, index.StorageClass, index.Volume,
+		schema.GroupKind{Kind: "Node"}, schema.GroupKind{Group: "storage.k8s.io", Kind: "CSIDriver"}:
 		return true
 	}
 	return o.GroupVersionKind().Group == "admissionregistration.k8s.io"

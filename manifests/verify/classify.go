@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
@@ -183,7 +184,7 @@ func ofUser(s stray) bool {
 		return false
 	}
 	if s.id.Group == rbacv1.GroupName && strings.HasSuffix(s.id.Kind, "RoleBinding") {
-		s.id = manifests.ID{Kind: "ServiceAccount", Namespace: metav1.NamespaceSystem, Name: name}
+		s.id = manifests.NewID(index.ServiceAccount, metav1.NamespaceSystem, name)
 	}
 	return s.id.Kind == "ServiceAccount" && ofRefloat(s)
 }
@@ -259,7 +260,7 @@ func ofRefloat(s stray) bool {
 	other := func(subject map[string]any) bool {
 		return subject["kind"] != "ServiceAccount" || subject["namespace"] != metav1.NamespaceSystem || subject["name"] != accountOf(s.id)
 	}
-	account := s.id == manifests.ID{Kind: "ServiceAccount", Namespace: metav1.NamespaceSystem, Name: s.id.Name}
+	account := s.id == manifests.NewID(index.ServiceAccount, metav1.NamespaceSystem, s.id.Name)
 	return s.labels[keys.LabelAccess] != "" && !slices.ContainsFunc(s.subjects, other) &&
 		(account || s.id.Group == rbacv1.GroupName && s.id.Namespace == "")
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -70,7 +71,7 @@ func ofStatefulSet(id manifests.ID, known map[manifests.ID]bool) bool {
 	}
 	base := id.Name[:strings.LastIndexByte(id.Name, '-')]
 	for at, c := range base {
-		if c == '-' && known[manifests.ID{Group: "apps", Kind: "StatefulSet", Namespace: id.Namespace, Name: base[at+1:]}] {
+		if c == '-' && known[manifests.NewID(index.StatefulSet, id.Namespace, base[at+1:])] {
 			return true
 		}
 	}

@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 const (
@@ -15,8 +14,6 @@ const (
 	// argoManager is the field manager of the objects that Argo CD applies.
 	argoManager = "argocd-controller"
 )
-
-var applicationKind = schema.GroupKind{Group: "argoproj.io", Kind: "Application"}
 
 // fluxMakers are the kinds of Flux, each with the prefix of the labels that name it in the objects that it applies.
 var fluxMakers = []struct{ prefix, group, kind string }{
@@ -32,7 +29,7 @@ func isMaker(id manifests.ID) bool {
 			return true
 		}
 	}
-	return id.GroupKind() == applicationKind
+	return id.GroupKind() == index.Application
 }
 
 // makers finds the Flux or Argo CD object that applied a stray. An object is derived only if its maker will apply it
@@ -64,7 +61,7 @@ func newMakers(inCommit map[manifests.ID]manifests.Maker, known map[manifests.ID
 }
 
 func (m *makers) addApplication(id manifests.ID) {
-	if id.GroupKind() != applicationKind {
+	if id.GroupKind() != index.Application {
 		return
 	}
 	m.applications[id.Namespace+"_"+id.Name] = id

@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
 	"github.com/refloat-dev/refloat/manifests/health/unpulled"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // target is a cluster with the objects that it should have. It finds the rendered object of a live one, and assesses
@@ -104,7 +105,7 @@ func (t *target) canDoWithout(gv schema.GroupVersion) bool {
 func (t *target) unserved(gv schema.GroupVersion) bool {
 	i := slices.IndexFunc(t.objects, func(o manifests.Object) bool {
 		id := o.ID()
-		return id.Group == "apiregistration.k8s.io" && id.Kind == "APIService" && id.Name == gv.Version+"."+gv.Group
+		return id.GroupKind() == index.APIService && id.Name == gv.Version+"."+gv.Group
 	})
 	return i >= 0 && (t.Simulated || t.unpulled.Has(i))
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/redact"
 )
 
@@ -111,7 +112,7 @@ func temporary(err error) bool {
 //
 // Foreign text: the allocators of the API server report these as invalid values like any other.
 func given(err error, kind schema.GroupKind) bool {
-	if !answered(err) || kind != (schema.GroupKind{Kind: "Service"}) {
+	if !answered(err) || kind != index.Service {
 		return false
 	}
 	return text.ContainsAny(err.Error(), "failed to allocate", "already allocated", "configured on this cluster", "configured for dual-stack")

@@ -89,7 +89,7 @@ func advance(objects []manifests.Object) {
 		switch o.GroupKind() {
 		case index.Namespace:
 			namespaces[o.GetName()] = o.Rules
-		case render.CRDKind:
+		case index.CRD:
 			kinds[manifests.DefinedKind(o.Object)] = o.Rules
 		}
 	}
@@ -108,7 +108,7 @@ func advance(objects []manifests.Object) {
 // of a cluster-scoped object contains the namespace of the destination, and CRDs have no mark.
 func (x *expansion) track(o manifests.Object) {
 	id := o.ID()
-	if id.GroupKind() == render.CRDKind {
+	if id.GroupKind() == index.CRD {
 		return
 	}
 	method, name := x.settings.TrackingMethod, x.instance()

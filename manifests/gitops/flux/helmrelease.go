@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -183,7 +184,7 @@ func releaseName(def manifests.Object, spec helmReleaseSpec) string {
 // installed lists the kinds that the manifests define, in the format that templates use.
 func installed(s State) []string {
 	var all []string
-	for _, crd := range s.List(render.CRDKind) {
+	for _, crd := range s.List(index.CRD) {
 		gk := manifests.DefinedKind(crd.Object)
 		for _, name := range kinds.ServedVersions(crd.Unstructured) {
 			all = append(all, gk.Group+"/"+name, gk.Group+"/"+name+"/"+gk.Kind)
@@ -194,7 +195,7 @@ func installed(s State) []string {
 
 // scopes returns the scopes of the kinds that the manifests define.
 func scopes(s State) func(schema.GroupKind) (namespaced, known bool) {
-	all := render.DefinedScopes(s.List(render.CRDKind))
+	all := render.DefinedScopes(s.List(index.CRD))
 	return func(gk schema.GroupKind) (namespaced, known bool) {
 		namespaced, known = all[gk]
 		return namespaced, known

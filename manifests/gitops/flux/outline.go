@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // Outline returns the objects of a definition that are known without its variables and values. For a
@@ -29,7 +30,7 @@ func (e *Expander) Outline(ctx context.Context, def manifests.Object, s State) (
 
 func outlineOf(release manifests.Object, chart *Chart) (ids []manifests.ID) {
 	for _, name := range chart.CRDNames {
-		ids = append(ids, manifests.ID{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition", Name: name})
+		ids = append(ids, manifests.NewID(index.CRD, "", name))
 	}
 	if chart.MoreCRDs {
 		name := nested.String(release.Object, "spec", "chart", "spec", "chart")

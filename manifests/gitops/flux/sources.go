@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
@@ -195,7 +196,7 @@ func (r *reader) credentials(source manifests.ID, ref *local) (map[string][]byte
 	if ref == nil {
 		return nil, nil
 	}
-	id := manifests.ID{Kind: "Secret", Namespace: source.Namespace, Name: ref.Name}
+	id := manifests.NewID(index.Secret, source.Namespace, ref.Name)
 	o, ok := r.state.Get(id)
 	if !ok {
 		return nil, r.notYetf("", "%s needs the credentials in %s, which is not in the repository: %w", source, id, manifests.NoBootstrapSecret)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	objectindex "github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -148,7 +149,7 @@ type definition struct {
 }
 
 func definitionOf(o manifests.Object) (definition, bool) {
-	if o.GroupKind() != render.CRDKind {
+	if o.GroupKind() != objectindex.CRD {
 		return definition{}, false
 	}
 	gk := manifests.DefinedKind(o.Object)

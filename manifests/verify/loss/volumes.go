@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -70,7 +71,7 @@ func (j *judge) volumeOf(pv *verify.Live) (volume, bool) {
 	if name == "" {
 		return v, false
 	}
-	id := manifests.ID{Kind: "PersistentVolumeClaim", Namespace: nested.String(o.Object, "spec", "claimRef", "namespace"), Name: name}
+	id := manifests.NewID(index.Claim, nested.String(o.Object, "spec", "claimRef", "namespace"), name)
 	claimUID := nested.String(o.Object, "spec", "claimRef", "uid")
 	if claim := j.byID[id]; claim != nil && (claimUID == "" || claimUID == string(claim.UID)) {
 		v.claim = claim
