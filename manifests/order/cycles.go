@@ -13,29 +13,19 @@ func cyclic(p partition) bool {
 
 // adjacency returns the outgoing links of each node.
 func adjacency(nodes int, links []link) [][]int {
-	degree := make([]int, nodes)
-	for _, l := range links {
-		degree[l.from]++
-	}
-	backing := make([]int, len(links))
 	out := make([][]int, nodes)
-	at := 0
-	for n, d := range degree {
-		out[n] = backing[at : at : at+d]
-		at += d
-	}
 	for k, l := range links {
 		out[l.from] = append(out[l.from], k)
 	}
 	return out
 }
 
-// components uses Tarjan's algorithm. It has an explicit stack, because a chain of objects can
-// be as long as the repository is large.
+// components uses Tarjan's algorithm. Its recursion is as deep as the longest chain of objects.
+// The stack of a goroutine has room for millions of them.
 func components(nodes int, links []link) partition {
 	t := tarjan{
 		links: links, out: adjacency(nodes, links),
-		order: make([]int, nodes), low: make([]int, nodes), next: make([]int, nodes), onStack: make([]bool, nodes),
+		order: make([]int, nodes), low: make([]int, nodes), onStack: make([]bool, nodes),
 		p: partition{id: make([]int, nodes)},
 	}
 	for _, l := range links {
@@ -54,44 +44,28 @@ type tarjan struct {
 	out     [][]int
 	order   []int // starting at 1; 0 means not visited
 	low     []int
-	next    []int // position in out
 	onStack []bool
 	stack   []int
 	count   int
 	p       partition
 }
 
-func (t *tarjan) enter(n int) {
+func (t *tarjan) visit(n int) {
 	t.count++
 	t.order[n], t.low[n] = t.count, t.count
 	t.stack = append(t.stack, n)
 	t.onStack[n] = true
-}
-
-func (t *tarjan) visit(root int) {
-	t.enter(root)
-	path := []int{root}
-	for len(path) > 0 {
-		n := path[len(path)-1]
-		if t.next[n] < len(t.out[n]) {
-			m := t.links[t.out[n][t.next[n]]].to
-			t.next[n]++
-			if t.order[m] == 0 {
-				t.enter(m)
-				path = append(path, m)
-			} else if t.onStack[m] {
-				t.low[n] = min(t.low[n], t.order[m])
-			}
-			continue
+	for _, k := range t.out[n] {
+		to := t.links[k].to
+		if t.order[to] == 0 {
+			t.visit(to)
+			t.low[n] = min(t.low[n], t.low[to])
+		} else if t.onStack[to] {
+			t.low[n] = min(t.low[n], t.order[to])
 		}
-		path = path[:len(path)-1]
-		if len(path) > 0 {
-			parent := path[len(path)-1]
-			t.low[parent] = min(t.low[parent], t.low[n])
-		}
-		if t.low[n] == t.order[n] {
-			t.close(n)
-		}
+	}
+	if t.low[n] == t.order[n] {
+		t.close(n)
 	}
 }
 
