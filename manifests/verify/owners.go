@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"encoding/json"
 	"strconv"
 	"strings"
 	"time"
@@ -65,25 +64,9 @@ func owns(fields map[string]any, path []string, value any) bool {
 
 // names reports whether an element of managedFields refers to this list element.
 func names(key string, element any, index int) bool {
-	kind, rest, _ := strings.Cut(key, ":")
-	switch kind {
-	case "i":
-		return rest == strconv.Itoa(index)
-	case "v":
-		var v any
-		return json.Unmarshal([]byte(rest), &v) == nil && equal(element, v)
-	case "k":
-		var keys map[string]any
-		m, ok := element.(map[string]any)
-		if !ok || json.Unmarshal([]byte(rest), &keys) != nil {
-			return false
-		}
-		for k, v := range keys {
-			if !equal(m[k], v) {
-				return false
-			}
-		}
-		return true
+	if position, ok := strings.CutPrefix(key, "i:"); ok {
+		return position == strconv.Itoa(index)
 	}
-	return false
+	_, found := step(key, []any{element}, false)
+	return found
 }
