@@ -2,7 +2,11 @@
 // or has another type reads as empty.
 package nested
 
-import "k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+import (
+	"encoding/json"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
 
 // Field reads a path in nested maps. It returns nil if the path does not exist.
 func Field(m map[string]any, path ...string) any {
@@ -73,6 +77,15 @@ func StringMap(m map[string]any, path ...string) map[string]string {
 		}
 	}
 	return out
+}
+
+// Decode copies a value into one of another type, by way of JSON.
+func Decode(value, into any) error {
+	text, err := json.Marshal(value)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(text, into)
 }
 
 // ConvertLeaves returns a deep copy of a tree of maps and lists, in which all other values are converted.

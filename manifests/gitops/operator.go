@@ -3,7 +3,6 @@ package gitops
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/kustomize/api/types"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -71,10 +71,7 @@ func (t operatorTool) expand(ctx context.Context, def manifests.Object, s *state
 	}
 	where := fmt.Sprintf("%s: %s", def.Origin, unitName(def.ID()))
 	var spec instanceSpec
-	text, err := json.Marshal(def.Object["spec"])
-	if err == nil {
-		err = json.Unmarshal(text, &spec)
-	}
+	err := nested.Decode(def.Object["spec"], &spec)
 	if err != nil {
 		return nil, fmt.Errorf("%s: spec cannot be read: %w", where, err)
 	}

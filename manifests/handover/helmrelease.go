@@ -88,11 +88,7 @@ func suspendWithStatus(ctx context.Context, c *cluster.Client, o manifests.Objec
 // sync. It has no condition Ready, because only the controller can say that.
 func installedStatus(h gitops.Handover, definition manifests.Object, stored *helmrelease.Release) (map[string]any, error) {
 	var spec digestedSpec
-	text, err := json.Marshal(nested.Map(definition.Object, "spec"))
-	if err == nil {
-		err = json.Unmarshal(text, &spec)
-	}
-	if err != nil {
+	if err := nested.Decode(nested.Map(definition.Object, "spec"), &spec); err != nil {
 		return nil, &recordError{definition.ID(), "spec.postRenderers or spec.commonMetadata has a field of the wrong type"}
 	}
 	chart, at := stored.Chart.Metadata, metav1.NewTime(stored.Info.LastDeployed)

@@ -1,11 +1,12 @@
 package argocd
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"strconv"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // selector selects parameter sets like a label selector. Values may be any text, such as addresses,
@@ -22,11 +23,7 @@ type requirement struct {
 }
 
 func selectorOf(raw any) (s selector, err error) {
-	text, err := json.Marshal(raw)
-	if err == nil {
-		err = json.Unmarshal(text, &s)
-	}
-	if err != nil {
+	if err := nested.Decode(raw, &s); err != nil {
 		return s, errors.New("invalid selector; use matchLabels and matchExpressions")
 	}
 	for _, r := range s.MatchExpressions {

@@ -3,7 +3,6 @@ package argocd
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -15,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/internal/defect"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -87,8 +87,7 @@ func withoutEmptyTools(s source) source {
 // onlyHas reports whether all other fields of the options are empty.
 func onlyHas(options any, fields ...string) bool {
 	var all map[string]any
-	text, err := json.Marshal(options)
-	if err != nil || json.Unmarshal(text, &all) != nil {
+	if nested.Decode(options, &all) != nil {
 		return false
 	}
 	maps.DeleteFunc(all, func(key string, value any) bool {
@@ -298,18 +297,12 @@ func (j *sourceJob) overrides() error {
 // patched decodes the result over a copy of the source, as Argo CD does. Therefore null removes
 // nothing, except inside valuesObject.
 func patched(s source, patch map[string]any) (merged source, err error) {
-	text, err := json.Marshal(s)
-	if err != nil {
-		return s, err
-	}
 	var target map[string]any
-	if err := errors.Join(json.Unmarshal(text, &target), json.Unmarshal(text, &merged)); err != nil {
+	if err := cmp.Or(nested.Decode(s, &target), nested.Decode(s, &merged)); err != nil {
 		return s, err
 	}
-	if text, err = json.Marshal(mergePatch(target, patch)); err != nil {
-		return s, err
-	}
-	return merged, json.Unmarshal(text, &merged)
+	err = nested.Decode(mergePatch(target, patch), &merged)
+	return merged, err
 }
 
 // readFile reads a file of a repository and limits its size.

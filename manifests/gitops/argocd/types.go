@@ -173,14 +173,10 @@ type differences struct {
 // decode decodes an object into a struct. Errors name the field but not its value, which may be
 // secret.
 func decode(o manifests.Object, into any) error {
-	text, err := json.Marshal(o.Object)
-	if err == nil {
-		err = json.Unmarshal(text, into)
+	if err := nested.Decode(o.Object, into); err != nil {
+		return fmt.Errorf("%s: %s", where(o), fieldOf(err))
 	}
-	if err == nil {
-		return nil
-	}
-	return fmt.Errorf("%s: %s", where(o), fieldOf(err))
+	return nil
 }
 
 // unknownFields returns the fields of an Application's sources that Refloat does not know. They may
