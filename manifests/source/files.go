@@ -1,7 +1,6 @@
 package source
 
 import (
-	"bytes"
 	"io/fs"
 	"path"
 	"time"
@@ -22,14 +21,18 @@ var (
 // find resolves a path and converts errors to those of io/fs.
 func (t *tree) find(op, name string, follow bool) (node, error) {
 	if !fs.ValidPath(name) {
-		return node{}, &fs.PathError{Op: op, Path: name, Err: fs.ErrInvalid}
+		return node{}, pathError(op, name, fs.ErrInvalid)
 	}
 	t.reads.note(name, op, follow)
 	n, err := t.resolve(name, follow)
 	if err != nil {
-		return node{}, &fs.PathError{Op: op, Path: name, Err: err}
+		return node{}, pathError(op, name, err)
 	}
 	return n, nil
+}
+
+func pathError(op, name string, err error) error {
+	return &fs.PathError{Op: op, Path: name, Err: err}
 }
 
 // Open implements fs.FS. It reads the content of a file immediately, and the entries of a directory
@@ -42,16 +45,18 @@ func (t *tree) Open(name string) (fs.File, error) {
 	if n.isDir() {
 		nodes, err := t.entries(n.hash)
 		if err != nil {
-			return nil, &fs.PathError{Op: "open", Path: name, Err: err}
+			return nil, pathError("open", name, err)
 		}
-		readErr := &fs.PathError{Op: "read", Path: name, Err: errIsDir}
+		readErr := pathError("read", name, errIsDir)
 		return filetree.OpenDirectory(t.info(n, name), t.dirEntries(name, nodes), readErr), nil
 	}
 	content, err := t.content(name, n)
 	if err != nil {
 		return nil, err
 	}
-	return &openFile{Reader: bytes.NewReader(content), info: t.info(n, name)}, nil
+	info := t.info(n, name)
+	info.size = int64(len(content))
+	return filetree.OpenFile(info, content), nil
 }
 
 // ReadFile implements fs.ReadFileFS.
@@ -61,18 +66,18 @@ func (t *tree) ReadFile(name string) ([]byte, error) {
 		return nil, err
 	}
 	if n.isDir() {
-		return nil, &fs.PathError{Op: "read", Path: name, Err: errIsDir}
+		return nil, pathError("read", name, errIsDir)
 	}
 	return t.content(name, n)
 }
 
 func (t *tree) content(name string, n node) ([]byte, error) {
 	if n.isSubmodule() {
-		return nil, &fs.PathError{Op: "open", Path: name, Err: errSubmodule}
+		return nil, pathError("open", name, errSubmodule)
 	}
 	content, err := t.store.read(plumbing.BlobObject, n.hash, t.limits.FileBytes)
 	if err != nil {
-		return nil, &fs.PathError{Op: "open", Path: name, Err: err}
+		return nil, pathError("open", name, err)
 	}
 	return content, nil
 }
@@ -84,11 +89,11 @@ func (t *tree) ReadDir(name string) ([]fs.DirEntry, error) {
 		return nil, err
 	}
 	if !n.isDir() {
-		return nil, &fs.PathError{Op: "readdir", Path: name, Err: errNotDir}
+		return nil, pathError("readdir", name, errNotDir)
 	}
 	nodes, err := t.entries(n.hash)
 	if err != nil {
-		return nil, &fs.PathError{Op: "readdir", Path: name, Err: err}
+		return nil, pathError("readdir", name, err)
 	}
 	return t.dirEntries(name, nodes), nil
 }
@@ -106,7 +111,7 @@ func (t *tree) stat(name string, follow bool) (fs.FileInfo, error) {
 	}
 	info := t.info(n, name)
 	if err := info.measure(); err != nil {
-		return nil, &fs.PathError{Op: "stat", Path: name, Err: err}
+		return nil, pathError("stat", name, err)
 	}
 	return info, nil
 }
@@ -118,11 +123,11 @@ func (t *tree) ReadLink(name string) (string, error) {
 		return "", err
 	}
 	if !n.isLink() {
-		return "", &fs.PathError{Op: "readlink", Path: name, Err: fs.ErrInvalid}
+		return "", pathError("readlink", name, fs.ErrInvalid)
 	}
 	target, err := t.target(n)
 	if err != nil {
-		return "", &fs.PathError{Op: "readlink", Path: name, Err: err}
+		return "", pathError("readlink", name, err)
 	}
 	return target, nil
 }
@@ -188,15 +193,3 @@ func (d dirEntry) Info() (fs.FileInfo, error) {
 	info.tree.reads.note(path.Join(d.dir, info.name), "stat", false)
 	return &info, info.measure()
 }
-
-type openFile struct {
-	*bytes.Reader
-	info *fileInfo
-}
-
-func (f *openFile) Stat() (fs.FileInfo, error) {
-	info := *f.info
-	info.size = f.Reader.Size()
-	return &info, nil
-}
-func (f *openFile) Close() error { return nil }

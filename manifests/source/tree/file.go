@@ -22,7 +22,7 @@ func (f file) open(as string) (fs.File, error) {
 	if f.from != nil {
 		return f.from.Open(f.name)
 	}
-	return &memory{Reader: bytes.NewReader(f.content), info: info{name: as, size: int64(len(f.content))}}, nil
+	return OpenFile(info{name: as, size: int64(len(f.content))}, f.content), nil
 }
 
 // info describes a file or directory that exists only in this tree.
@@ -52,9 +52,14 @@ type renamed struct {
 
 func (r renamed) Name() string { return r.name }
 
+// OpenFile returns an open file with the given content.
+func OpenFile(info fs.FileInfo, content []byte) fs.File {
+	return &memory{bytes.NewReader(content), info}
+}
+
 type memory struct {
 	*bytes.Reader
-	info info
+	info fs.FileInfo
 }
 
 func (m *memory) Stat() (fs.FileInfo, error) { return m.info, nil }
