@@ -3,7 +3,6 @@ package try
 import (
 	"fmt"
 	"regexp"
-	"slices"
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
@@ -32,8 +31,7 @@ func (c *Cluster) addUnpulled(r *report.Report) {
 			c.Unpulled = append(c.Unpulled, f.Unpulled...)
 		}
 	}
-	slices.Sort(c.Unpulled)
-	if c.Unpulled = slices.Compact(c.Unpulled); len(c.Unpulled) > 0 {
+	if c.Unpulled = text.Distinct(c.Unpulled); len(c.Unpulled) > 0 {
 		c.Gaps = append(c.Gaps, text.Count(len(c.Unpulled), "image")+" could not be pulled")
 	}
 }

@@ -169,8 +169,7 @@ func namespaces(d *draft) []string {
 			out = append(out, id.Namespace)
 		}
 	}
-	slices.Sort(out)
-	return slices.Compact(out)
+	return text.Distinct(out)
 }
 
 // private contains the private networks in which API servers can be.

@@ -74,7 +74,7 @@ func download(ctx context.Context, address string) ([]byte, error) {
 		}
 		return nil, cause(err)
 	}
-	defer func() { _ = res.Body.Close() }()
+	defer res.Body.Close()
 	if res.StatusCode != http.StatusOK {
 		return nil, fmt.Errorf("the server answered %d", res.StatusCode)
 	}

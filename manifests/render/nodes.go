@@ -2,6 +2,7 @@ package render
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"iter"
@@ -80,9 +81,7 @@ func syntaxError(file string, d document, err error) error {
 			break
 		}
 	}
-	if line == 0 {
-		line = 1
-	}
+	line = cmp.Or(line, 1)
 	if strings.Contains(message, "max depth") {
 		message = "is nested too deep"
 	}

@@ -93,8 +93,7 @@ func (r *renderer) mixedFiles(ctx context.Context, unit string, all found) ([]ma
 		}
 		return r.manifests(unit, file, data)
 	})
-	slices.Sort(names)
-	names = slices.Compact(names)
+	names = text.Distinct(names)
 	switch {
 	case err != nil || len(names) == 0:
 		return objects, err

@@ -74,7 +74,7 @@ func (r *remote) history(ctx context.Context, want target, limits Limits) (*stor
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = session.Close() }()
+	defer session.Close()
 	wants, depth := tips(adv), 0
 	if offers(adv, want.commit) && adv.Capabilities.Supports(capability.Shallow) {
 		wants, depth = []plumbing.Hash{want.commit}, LogDepth

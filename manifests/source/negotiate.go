@@ -193,7 +193,7 @@ func (r *remote) fromHistory(ctx context.Context, want target, limits Limits) (f
 	if err != nil {
 		return fetched{}, err
 	}
-	defer func() { _ = session.Close() }()
+	defer session.Close()
 
 	pack, err := receive(ctx, session, adv, tips(adv), 0)
 	if err != nil {

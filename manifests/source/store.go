@@ -59,7 +59,7 @@ func (s *store) read(kind plumbing.ObjectType, hash plumbing.Hash, limit int64) 
 		if err != nil {
 			return err
 		}
-		defer func() { _ = r.Close() }()
+		defer r.Close()
 		content, err = io.ReadAll(io.LimitReader(r, limit+1))
 		return err
 	})

@@ -49,7 +49,7 @@ func askManifest(ctx context.Context, client remote.Client, q question) answer {
 	if err != nil {
 		return failed(err)
 	}
-	defer func() { _ = response.Body.Close() }()
+	defer response.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(response.Body, mostMetadata+1))
 	switch {
 	case response.StatusCode != http.StatusOK:

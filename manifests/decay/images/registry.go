@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -138,8 +137,7 @@ func onlyFor(all []Platform) string {
 			names = append(names, name)
 		}
 	}
-	slices.Sort(names)
-	return "the image exists only for " + text.Shorten(cmp.Or(strings.Join(slices.Compact(names), ", "), "other platforms"), 200)
+	return "the image exists only for " + text.Shorten(cmp.Or(strings.Join(text.Distinct(names), ", "), "other platforms"), 200)
 }
 
 const rateLimited = "the registry limits the requests (429)"

@@ -1,6 +1,7 @@
 package flux
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -248,9 +249,7 @@ func (e *Expander) chartOf(ctx context.Context, r *reader, field, namespace stri
 		request.Build = "1" // the generation of a new HelmChart
 	}
 	ref := spec.SourceRef
-	if ref.Namespace == "" {
-		ref.Namespace = namespace
-	}
+	ref.Namespace = cmp.Or(ref.Namespace, namespace)
 	id := r.id(sourceKind(ref.Kind), ref.Namespace, ref.Name)
 	request.Source.From = UnitName(id)
 	if ref.Kind != "HelmRepository" {

@@ -241,9 +241,7 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 			rules = *all[i].Rules
 		}
 		rules.Manager, rules.NotAwaited = helmManager, spec.Install.skipsWait(all[i].ID(), rules.Hook != nil)
-		if rules.Timeout == 0 {
-			rules.Timeout = timeout
-		}
+		rules.Timeout = cmp.Or(rules.Timeout, timeout)
 		all[i].Rules = &rules
 	}
 	if err := r.healthExprs(all, spec.HealthCheckExprs); err != nil {

@@ -4,6 +4,7 @@ package text
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -43,9 +44,7 @@ func Remarks(w io.Writer, r *lint.Report) {
 
 func finding(w io.Writer, f lint.Finding) {
 	at := f.Origin.String()
-	if at == "" {
-		at = "-"
-	}
+	at = cmp.Or(at, "-")
 	head := fmt.Sprintf("%s: %s %s", at, f.Severity, f.Rule)
 	if (f.Object != manifests.ID{}) {
 		head += ": " + f.Object.String()

@@ -41,7 +41,7 @@ func (c cache) get(digest string, limit int64) ([]byte, bool) {
 	if err != nil {
 		return nil, false
 	}
-	defer func() { _ = f.Close() }()
+	defer f.Close()
 	data, err := io.ReadAll(io.LimitReader(f, limit+1))
 	if err != nil || digestOf(data) != digest {
 		_ = os.Remove(name) // damaged: the next request downloads it again

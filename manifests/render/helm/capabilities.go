@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	objectindex "github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
@@ -86,8 +87,7 @@ func APIVersionsOf(objects []manifests.Object) []string {
 			}
 		}
 	}
-	slices.Sort(all)
-	return slices.Compact(all)
+	return text.Distinct(all)
 }
 
 // groupVersion matches an API version in a template, for example "monitoring.coreos.com/v1".
@@ -120,8 +120,7 @@ func (c *Chart) WithKnown(installed []string, known map[schema.GroupKind]bool) [
 			}
 		}
 	}
-	slices.Sort(all)
-	return slices.Compact(all)
+	return text.Distinct(all)
 }
 
 // versionsNamed returns the API versions that the chart's templates mention, by group.

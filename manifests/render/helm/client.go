@@ -81,7 +81,7 @@ func (r *address) get(ctx context.Context, c *client, d *download) ([]byte, erro
 	if err != nil {
 		return nil, r.failed(ctx, err)
 	}
-	defer func() { _ = res.Body.Close() }()
+	defer res.Body.Close()
 	if res.StatusCode == http.StatusNotModified && d.etag != "" {
 		return nil, errNotModified
 	}

@@ -3,8 +3,9 @@ package helm
 import (
 	"bytes"
 	"regexp"
-	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // crdName matches the name of a CRD, which is its plural and its API group.
@@ -32,6 +33,5 @@ func (c *Chart) CRDs(skipDirectory bool) (names []string, more bool) {
 			}
 		}
 	}
-	slices.Sort(names)
-	return slices.Compact(names), more
+	return text.Distinct(names), more
 }

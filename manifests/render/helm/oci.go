@@ -76,7 +76,7 @@ func (r *address) blob(ctx context.Context, repo *remote.Repository, layer ocisp
 	if err != nil {
 		return nil, r.ociFailed(ctx, err)
 	}
-	defer func() { _ = body.Close() }()
+	defer body.Close()
 	data, err := content.ReadAll(body, layer)
 	if err != nil {
 		return nil, r.ociFailed(ctx, err)

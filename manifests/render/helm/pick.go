@@ -15,9 +15,7 @@ func pick(versions []string, want string) (string, bool, error) {
 	if want != "" && slices.Contains(versions, want) {
 		return want, true, nil
 	}
-	if want == "" {
-		want = "*"
-	}
+	want = cmp.Or(want, "*")
 	inRange, err := semver.NewConstraint(want)
 	if err != nil {
 		return "", false, invalidf("%q is neither a version nor a version range", printable(want))

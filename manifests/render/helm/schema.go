@@ -108,8 +108,7 @@ func listed(e *jsonschema.ValidationError) []string {
 		}
 	}
 	visit(e)
-	slices.Sort(faults)
-	faults = slices.Compact(faults)
+	faults = text.Distinct(faults)
 	return text.First(faults, shownFaults)
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/ProtonMail/go-crypto/openpgp"
 
 	"github.com/refloat-dev/refloat/internal/sortedmap"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Keys are private keys that decrypt documents. The zero value has none. It returns errors that
@@ -101,8 +102,7 @@ func (k *Keys) Names() []string {
 	for _, e := range k.ring {
 		names = append(names, PGPName(hex.EncodeToString(e.PrimaryKey.Fingerprint)))
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return text.Distinct(names)
 }
 
 // String returns the names of the keys, so that printing Keys shows no secret.

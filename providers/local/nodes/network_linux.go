@@ -10,7 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -18,6 +17,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
@@ -223,8 +223,7 @@ func (r *router) loopbackAddresses() []string {
 			all = append(all, strings.Replace(addressOf(u), "localhost", "127.0.0.1", 1))
 		}
 	}
-	slices.Sort(all)
-	return slices.Compact(all)
+	return text.Distinct(all)
 }
 
 // disconnect frees the slot at once. The kernel would remove the link only some time after the node.

@@ -139,7 +139,7 @@ func pushLayer(ctx context.Context, to *remote.Repository, layer v1.Layer) error
 	if err != nil {
 		return err
 	}
-	defer func() { _ = content.Close() }()
+	defer content.Close()
 	return to.Blobs().Push(ctx, ocispec.Descriptor{Digest: digest.Digest(hash.String()), Size: size}, io.NopCloser(content))
 }
 

@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -180,9 +181,7 @@ func wantsVolume(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageCl
 		return false
 	}
 	provisioner := claim.Annotations[provisionerAnnotation]
-	if provisioner == "" {
-		provisioner = claim.Annotations[betaProvisionerAnnotation]
-	}
+	provisioner = cmp.Or(provisioner, claim.Annotations[betaProvisionerAnnotation])
 	if provisioner == "" || provisioner != class.Provisioner {
 		return false
 	}
