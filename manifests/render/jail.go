@@ -26,8 +26,6 @@ type jail struct {
 	needsSchemas bool
 }
 
-var _ filesys.FileSystem = (*jail)(nil)
-
 var (
 	errOutside  = errors.New("is outside the repository")
 	errReadOnly = errors.New("the repository is read-only")

@@ -75,21 +75,12 @@ func (t *Tree) Len() int { return len(t.files) }
 // Names returns the names of the tree's own files, sorted.
 func (t *Tree) Names() []string { return slices.Sorted(maps.Keys(t.files)) }
 
-// Origin returns the original name of a file, or the same name if the file is not linked.
-func (t *Tree) Origin(name string) string {
-	f, ok := t.files[name]
-	switch {
-	case !ok || f.from == nil:
-		return name
-	default:
-		return OriginIn(f.from, f.name)
-	}
-}
-
-// OriginIn returns the original name of a file, also through nested trees.
+// OriginIn returns the original name of a file, also through nested trees. It is the same name if the file is not linked.
 func OriginIn(files fs.FS, name string) string {
 	if t, ok := files.(*Tree); ok {
-		return t.Origin(name)
+		if f := t.files[name]; f.from != nil {
+			return OriginIn(f.from, f.name)
+		}
 	}
 	return name
 }

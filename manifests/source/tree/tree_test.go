@@ -39,7 +39,7 @@ func TestLinkKeepsTheOrigin(t *testing.T) {
 	first.Link("one/a.yaml", base, "apps/a.yaml")
 	second := New()
 	second.Link("two/c.yaml", first, "one/a.yaml")
-	if got := second.Origin("two/c.yaml"); got != "apps/a.yaml" {
+	if got := OriginIn(second, "two/c.yaml"); got != "apps/a.yaml" {
 		t.Errorf("origin %q", got)
 	}
 	if got, err := fs.ReadFile(second, "two/c.yaml"); err != nil || string(got) != "a" {

@@ -17,10 +17,9 @@ import (
 
 // Processes of a sandbox that are not part of a control plane.
 const (
-	Supervisor     = "supervisor"
-	ClusterAPICore = "cluster-api-core"
-	Provider       = "local-provider"
-	Controller     = "controller"
+	Supervisor = "supervisor"
+	Provider   = "local-provider"
+	Controller = "controller"
 )
 
 // layout has the paths in the directory of a sandbox.

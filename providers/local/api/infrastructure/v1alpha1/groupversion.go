@@ -9,12 +9,8 @@ import (
 // GroupVersion is the group and version of every kind in this package.
 var GroupVersion = schema.GroupVersion{Group: "infrastructure.cluster.x-k8s.io", Version: "v1alpha1"}
 
-var schemeBuilder = runtime.NewSchemeBuilder(addKnownTypes)
-
 // AddToScheme registers the kinds of this package.
-var AddToScheme = schemeBuilder.AddToScheme
-
-func addKnownTypes(scheme *runtime.Scheme) error {
+func AddToScheme(scheme *runtime.Scheme) error {
 	scheme.AddKnownTypes(GroupVersion,
 		&LocalCluster{}, &LocalClusterList{},
 	)
