@@ -17,6 +17,7 @@ import (
 // +kubebuilder:printcolumn:name="Max down",type=string,JSONPath=`.spec.maxDown`
 // +kubebuilder:printcolumn:name="Max per hour",type=integer,JSONPath=`.spec.maxPerHour`
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
+// +kubebuilder:printcolumn:name="Status",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].message`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type TeardownBudget struct {
 	metav1.TypeMeta `json:",inline"`

@@ -120,6 +120,9 @@ type Volumes struct {
 	Unlisted int32 `json:"unlisted,omitempty"`
 }
 
+// ListedVolumes is the limit of each list of Volumes.
+const ListedVolumes = 32
+
 // PublishedNames are DNS names, and the owner IDs under which a cluster publishes them.
 type PublishedNames struct {
 	// Owners has the values of --txt-owner-id.

@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/run"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -51,7 +52,10 @@ func TestGet(t *testing.T) {
 	if err := testenv.InstallCRDs(t.Context(), plane.Config, definitions); err != nil {
 		t.Fatal(err)
 	}
-	for _, noun := range []string{"plans", "runs", "schedules", "holds", "budgets", "policies", "notifiers"} {
+	for _, noun := range run.NewGetCommand(cli.Env{Access: &cli.Access{}}).ValidArgs {
+		if noun == "points" { // they are no objects of the API
+			continue
+		}
 		get(noun, 0, `^no `+noun+` found in namespace "default"`)
 		get(noun+" nope", cli.ExitUsage, `"nope" not found in namespace "default"`)
 	}

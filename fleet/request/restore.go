@@ -3,7 +3,6 @@ package request
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -28,8 +27,10 @@ func StoredClusters(ctx context.Context, c client.Reader, points *point.Library,
 
 // Restore creates the namespace and the plan of a recovery point, and lets the controller restore its Secrets and the
 // record of its cluster. It calls did for each object, and leaves those alone that exist, so it can be repeated.
-// It returns the name of the plan, which differs from that in the point if the plan was renamed.
-func Restore(ctx context.Context, c client.WithWatch, points *point.Library, p *point.Point, did func(string)) (string, error) {
+// If the cluster has plans already, it creates none. It returns the name of the cluster's plan, and prefers the given one.
+func Restore(
+	ctx context.Context, c client.WithWatch, points *point.Library, p *point.Point, name string, did func(string),
+) (string, error) {
 	created := func(kind, name string, err error) error {
 		switch {
 		case apierrors.IsAlreadyExists(err):
@@ -51,14 +52,14 @@ func Restore(ctx context.Context, c client.WithWatch, points *point.Library, p *
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Plan.Namespace, Name: p.Plan.Name, Labels: p.Setting.Labels},
 		Spec:       p.PlanSpec(),
 	}
-	// The cluster must not get a second plan.
 	existing, err := (&access.Access{Reader: c}).SharingPlans(ctx, plan.Namespace, "", plan.Spec.Cluster.Name)
 	if err != nil {
 		return "", err
 	}
-	sameName := func(other v1beta1.RecoveryPlan) bool { return other.Name == plan.Name }
-	if len(existing) > 0 && !slices.ContainsFunc(existing, sameName) {
-		plan.Name = existing[0].Name
+	for i, other := range existing {
+		if i == 0 || other.Name == name {
+			plan.Name = other.Name
+		}
 	}
 	user, err := username.Ask(ctx, c)
 	if err != nil {

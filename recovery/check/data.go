@@ -174,9 +174,9 @@ func dataProtected(ctx context.Context, s *Subject) []Finding {
 
 // volumesOf returns what a rebuild from the manifests does with their claims and databases.
 func volumesOf(m *rendering.Result) *v1beta1.Volumes {
-	const maxListed, maxName = 32, 400
+	const maxName = 400
 	listed := func(names []string) (first []string) {
-		for _, name := range names[:min(len(names), maxListed)] {
+		for _, name := range names[:min(len(names), v1beta1.ListedVolumes)] {
 			first = append(first, text.Line(m.Rendered.Scrub(name), maxName))
 		}
 		return first

@@ -95,7 +95,7 @@ func imagesPullable(ctx context.Context, s *Subject) []Finding {
 	s.withImages = rendered.Checked(answers, policy)
 	// If the Cluster API manifests changed since the cluster was created, the new nodes may have another architecture.
 	made := known.Incarnation.Rebuilt
-	otherNodes := made != nil && made.ClusterDigest != rendered.LiveDigest
+	otherNodes := made != nil && made.ClusterDigest != "" && made.ClusterDigest != rendered.ClusterPathDigest
 	rules := imageRules{warn: policy == v1beta1.ImagesWarn, otherNodes: otherNodes}
 	found := rules.judge(answers)
 	for i := range found {

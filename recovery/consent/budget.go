@@ -94,7 +94,7 @@ func CountBudget(b *v1beta1.TeardownBudget, facts BudgetFacts, now time.Time) v1
 		Type:               v1beta1.ConditionReady,
 		Status:             metav1.ConditionTrue,
 		Reason:             v1beta1.ReasonAsExpected,
-		Message:            "the budget counts " + text.Count(len(withinHour(s, now)), "deletion") + " within the last hour",
+		Message:            text.Count(len(withinHour(s, now)), "deletion") + " within the last hour or under way",
 		ObservedGeneration: b.Generation,
 		LastTransitionTime: metav1.NewTime(now),
 	})

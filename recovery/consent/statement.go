@@ -136,8 +136,12 @@ func (s Statement) aboutVolumes() (lines []string) {
 		return []string{"Its volumes are not known, because the plan has not been checked. Without spec.data, all start empty."}
 	}
 	add := func(fate string, names []string) {
-		if len(names) > 0 { // the count comes first, because a notification cuts a long list
-			lines = append(lines, fmt.Sprintf("These volumes %s (%d): %s.", fate, len(names), strings.Join(names, ", ")))
+		which := "These"
+		if len(names) > 1 { // a notification cuts a long list, so the count comes first
+			which = fmt.Sprintf("These %d", len(names))
+		}
+		if len(names) > 0 {
+			lines = append(lines, fmt.Sprintf("%s volumes %s: %s.", which, fate, strings.Join(names, ", ")))
 		}
 	}
 	if s.Next != s.Cluster && s.Next != "" && ptr.Deref(s.Exists, true) {
@@ -150,17 +154,22 @@ func (s Statement) aboutVolumes() (lines []string) {
 	} else {
 		add("come from their newest backup or replica, so later writes are lost", s.Volumes.Restored)
 	}
-	if s.Volumes.Unlisted > 0 {
-		lines = append(lines, fmt.Sprintf("Other volumes are not listed here, and may get no data (%d).", s.Volumes.Unlisted))
+	unlisted := s.Volumes.Unlisted
+	if unlisted > 0 {
+		fate := "are restored in the same way"
+		if len(s.Volumes.Empty) == v1beta1.ListedVolumes {
+			fate = "may get no data"
+		}
+		lines = append(lines, fmt.Sprintf("The list leaves out %s. Those %s.", text.Count(int(unlisted), "volume"), fate))
 	}
-	switch old := s.OldVolumes; {
-	case old == nil:
-	case old.Unlisted > 0 || s.Volumes.Unlisted > 0:
-		lines = append(lines, "The clusters have too many volumes to compare them. Some may be only in the old cluster, and be lost with it.")
-	default:
+	old := s.OldVolumes
+	if old != nil && unlisted == 0 { // otherwise, the next cluster can have a volume that its lists lack
 		next := slices.Concat(s.Volumes.Restored, s.Volumes.Empty)
 		gone := slices.DeleteFunc(slices.Concat(old.Restored, old.Empty), func(name string) bool { return slices.Contains(next, name) })
 		add("are only in the old cluster, and nothing replaces them", gone)
+	}
+	if old != nil && old.Unlisted+unlisted > 0 {
+		lines = append(lines, "Refloat did not compare all volumes of the two clusters. Others may be only in the old one, and be lost.")
 	}
 	if len(lines) == 0 {
 		return []string{"The manifests of the next cluster have no volumes to keep."}

@@ -2,6 +2,7 @@ package controller
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,7 +19,7 @@ import (
 
 // TestApproverIsToldTheConsequences checks design rule 23 for a repository with one claim and no backups.
 func TestApproverIsToldTheConsequences(t *testing.T) {
-	const deleted, empty = "Cluster dev is deleted. This cannot be undone.", "start empty, because Refloat restores nothing for them (1): orders/db."
+	const deleted, empty = "Cluster dev is deleted. This cannot be undone.", "start empty, because Refloat restores nothing for them: orders/db."
 	for name, test := range map[string]struct {
 		operation v1beta1.Operation
 		warm      bool
@@ -28,7 +29,7 @@ func TestApproverIsToldTheConsequences(t *testing.T) {
 		"rebuild":      {v1beta1.OperationRebuild, false, []string{deleted, "A new cluster replaces it", empty}},
 		"cold standby": {v1beta1.OperationFailover, false, []string{deleted, "spare takes over, and has to be created first", "never been proven", empty}},
 		"warm standby and a hook": {v1beta1.OperationFailover, true, []string{
-			"hook stops cluster dev", "spare exists", "by run standby", "no data from the old cluster (1): orders/db",
+			"hook stops cluster dev", "spare exists", "by run standby", "no data from the old cluster: orders/db",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -75,9 +76,9 @@ func TestStatementNamesEachVolume(t *testing.T) {
 		Volumes:    &v1beta1.Volumes{Restored: []string{"shop/db"}},
 		OldVolumes: &v1beta1.Volumes{Restored: []string{"shop/db", "shop/files"}},
 	}
-	for lastBackup, want := range map[bool]string{false: "later writes are lost (1): shop/db.", true: "backed up first, and restored (1): shop/db."} {
+	for lastBackup, want := range map[bool]string{false: "later writes are lost: shop/db.", true: "backed up first, and restored: shop/db."} {
 		s.LastBackup = lastBackup
-		if got := fmt.Sprint(s.Lines()); !strings.Contains(got, want) || !strings.Contains(got, "nothing replaces them (1): shop/files.") {
+		if got := fmt.Sprint(s.Lines()); !strings.Contains(got, want) || !strings.Contains(got, "nothing replaces them: shop/files.") {
 			t.Errorf("the statement is %s", got)
 		}
 	}
@@ -85,18 +86,40 @@ func TestStatementNamesEachVolume(t *testing.T) {
 
 // TestStatementWithManyVolumes checks that a list that was cut neither invents a loss nor hides one.
 func TestStatementWithManyVolumes(t *testing.T) {
-	s := consent.Statement{
-		Cluster: "eu", Fate: recovery.Deleted, Next: "us",
-		Volumes:    &v1beta1.Volumes{Restored: []string{"shop/a"}, Unlisted: 13},
-		OldVolumes: &v1beta1.Volumes{Restored: []string{"shop/b"}, Unlisted: 8},
-	}
-	got := fmt.Sprint(s.Lines())
-	for _, want := range []string{"may get no data (13).", "too many volumes to compare"} {
-		if !strings.Contains(got, want) {
-			t.Errorf("the statement lacks %q: %s", want, got)
+	full := slices.Repeat([]string{"shop/a"}, v1beta1.ListedVolumes)
+	const lost, notCompared = "nothing replaces them", "did not compare all volumes"
+	for name, test := range map[string]struct {
+		next, old v1beta1.Volumes
+		want      []string
+		not       string
+	}{
+		"many are restored": {
+			next: v1beta1.Volumes{Restored: full, Unlisted: 8},
+			old:  v1beta1.Volumes{Restored: []string{"shop/b"}},
+			want: []string{"These 32 volumes come from", "leaves out 8 volumes. Those are restored", notCompared},
+			not:  lost,
+		},
+		"many start empty": {
+			next: v1beta1.Volumes{Empty: full, Unlisted: 8},
+			want: []string{"leaves out 8 volumes. Those may get no data."},
+			not:  "are restored",
+		},
+		"only the old cluster has many": {
+			next: v1beta1.Volumes{Restored: []string{"shop/b"}},
+			old:  v1beta1.Volumes{Restored: full, Unlisted: 1},
+			want: []string{"These 32 volumes are only in the old cluster", notCompared},
+			not:  "leaves out",
+		},
+	} {
+		s := consent.Statement{Cluster: "eu", Fate: recovery.Deleted, Next: "us", Volumes: &test.next, OldVolumes: &test.old}
+		got := fmt.Sprint(s.Lines())
+		for _, want := range test.want {
+			if !strings.Contains(got, want) {
+				t.Errorf("%s: the statement lacks %q: %s", name, want, got)
+			}
 		}
-	}
-	if strings.Contains(got, "nothing replaces them") {
-		t.Errorf("shop/b can be among the unlisted volumes: %s", got)
+		if strings.Contains(got, test.not) {
+			t.Errorf("%s: the statement has %q: %s", name, test.not, got)
+		}
 	}
 }

@@ -62,8 +62,13 @@ func TestDrillIsFrozenHarmless(t *testing.T) {
 	if rebuild.ClusterDigest == drill.ClusterDigest || rebuild.RebuildDigest != drill.RebuildDigest || rebuild.RebuildDigest != asIs.RebuildDigest {
 		t.Errorf("digests of the manifests: rebuild %s, drill %s, drill as it is %s", rebuild.RebuildDigest, drill.RebuildDigest, asIs.RebuildDigest)
 	}
-	if drill.LiveDigest != rebuild.ClusterDigest {
-		t.Errorf("a drill expects the cluster digest %s of a rebuild, which has %s", drill.LiveDigest, rebuild.ClusterDigest)
+	renamed := engine.RequestFor(v1beta1.RecoveryPlanSpec{
+		Source:  v1beta1.GitSource{URL: "file://" + repository},
+		Cluster: v1beta1.ClusterTemplate{Path: "capi", Name: "next", NameInGit: "dev"},
+		State:   []v1beta1.StatePath{{Path: "state"}},
+	}, "fleet", "next", "", engine.Access{})
+	if r := must(e.Render(t.Context(), renamed)); r.ClusterPathDigest != r.ClusterDigest {
+		t.Errorf("with nameInGit, a check compares %s with the %s that a rebuild records", r.ClusterPathDigest, r.ClusterDigest)
 	}
 	if kind := serviceType(rebuild.State) + " " + serviceType(drill.State); kind != "LoadBalancer ClusterIP" {
 		t.Errorf("types of the Service: %s", kind)

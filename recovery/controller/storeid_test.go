@@ -240,6 +240,25 @@ func TestRestoreOfARenamedPlan(t *testing.T) {
 	}
 }
 
+// TestRestoreGoesByThePresentNameOfACluster has a cluster whose identity still has the name that another plan uses now.
+func TestRestoreGoesByThePresentNameOfACluster(t *testing.T) {
+	w := keptAndDown(t)
+	w.assumeRole = nil
+	w.replace()
+	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name, s.Cluster.NameInGit = "next", "dev" })
+	w.clock.Step(time.Hour)
+	w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil))
+	w.secondPlan("renamed", func(*v1beta1.RecoveryPlanSpec) {})
+	w.secondPlan("other", func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name, s.Cluster.NameInGit = "dev", "" })
+	if p := w.newestPointOf("renamed"); p.Run != "morning" {
+		t.Errorf("the renamed plan gets the point of run %s", p.Run)
+	}
+	q := point.Query{Plan: requestFor("other").NamespacedName}
+	if found, err := request.StoredClusters(t.Context(), w.asRoot(), w.r.Points.Points, q); err == nil {
+		t.Errorf("the new plan of the name dev gets %+v", found)
+	}
+}
+
 // asRoot returns the client of a user who may write neither records nor Secrets. The controller answers its requests at once.
 func (w *world) asRoot() client.WithWatch {
 	answering := &requests{Access: w.r.Access, engine: w.r.Engine, points: w.r.Points.Points}
@@ -275,7 +294,7 @@ func (w *world) newestPointOf(plan string) *point.Point {
 }
 
 func (w *world) restore(p *point.Point) error {
-	_, err := request.Restore(w.t.Context(), w.asRoot(), w.r.Points.Points, p, func(string) {})
+	_, err := request.Restore(w.t.Context(), w.asRoot(), w.r.Points.Points, p, p.Plan.Name, func(string) {})
 	return err
 }
 

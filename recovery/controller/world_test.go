@@ -575,7 +575,7 @@ func (s *scripted) Render(_ context.Context, request engine.RenderRequest) (*eng
 	}
 	r := &engine.Rendered{
 		Commit: gocmp.Or(s.commit, strings.Repeat("a", 40)), Digest: s.digest, ClusterDigest: gocmp.Or(s.clusterDigest, "cluster"), RebuildDigest: s.digest + "/" + gocmp.Or(s.clusterDigest, "cluster"), Waves: 2,
-		LiveDigest: gocmp.Or(s.clusterDigest, "cluster"), Cluster: sources(request.ClusterName),
+		ClusterPathDigest: gocmp.Or(s.clusterDigest, "cluster"), Cluster: sources(request.ClusterName),
 		Charts: s.charts, Frozen: s.frozen, Sources: s.pinned, Drilled: s.drilled, Origin: s.origin,
 	}
 	for i := range s.objects {

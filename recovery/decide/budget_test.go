@@ -91,7 +91,7 @@ func TestSlotsAreReleased(t *testing.T) {
 		}
 		b := budgetOf(v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, test.slot)
 		s := consent.CountBudget(b, facts, test.now)
-		counted := strings.Contains(s.Conditions[0].Message, fmt.Sprintf("counts %d deletion", test.hour))
+		counted := strings.HasPrefix(s.Conditions[0].Message, fmt.Sprintf("%d deletion", test.hour))
 		if (len(s.Slots) == 1) != test.kept || !counted || s.Down != test.down || s.Clusters != 2 || s.ObservedGeneration != 3 {
 			t.Errorf("%s: %+v", name, s)
 		}

@@ -71,8 +71,8 @@ type Rendered struct {
 	Digest, ClusterDigest string
 	// RebuildDigest is for both as a rebuild renders them, without the changes for a drill.
 	RebuildDigest string
-	// LiveDigest is the ClusterDigest that a rebuild would have.
-	LiveDigest string
+	// ClusterPathDigest is ClusterDigest without the directories of a switch. The two differ only in a failover.
+	ClusterPathDigest string
 	// State are the rendered workload objects. There is at least one.
 	State []manifests.Object
 	// Units group the objects of State. Each unit comes after those that it waits for.

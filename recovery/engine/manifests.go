@@ -162,7 +162,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	r := &Rendered{
 		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Author: snapshot.Author, Read: read, Data: plan,
 		Origin: originOf(snapshot), SignedBy: snapshot.SignedBy, given: request.BootstrapSecrets,
-		Digest: state.Digest, ClusterDigest: digest, LiveDigest: cluster.liveDigest,
+		Digest: state.Digest, ClusterDigest: digest, ClusterPathDigest: cluster.digest,
 		Cluster: made, Live: cluster.Live, Directories: directories,
 		State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: graph.waves, BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,

@@ -40,6 +40,7 @@ func (k Keeper) Mark(ctx context.Context, plan *v1beta1.RecoveryPlan, since meta
 			return err
 		}
 	}
+	old.KeptSecrets = nil // the replacement gets no copy that was saved during the attack, so it must not miss one
 	for _, cluster := range slices.Compact([]string{plan.Spec.Cluster.Name, mark.Replacement}) {
 		err := k.changeRecord(ctx, plan.Namespace, cluster, func(record *v1beta1.ClusterRecordSpec) error {
 			inherit(record, old)

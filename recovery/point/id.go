@@ -56,11 +56,13 @@ func (l *Library) Clusters(ctx context.Context, q Query, cluster string) (found 
 	entries, err := l.list(ctx, pointPrefix)
 	slices.SortFunc(entries, func(a, b Entry) int { return b.Time.Compare(a.Time) })
 	var unreadable error
+	lastName := map[ID]string{} // a cluster that has taken another name leaves its old one to others
 	for _, e := range entries {
+		lastName[e.ID] = cmp.Or(lastName[e.ID], e.cluster)
 		unreadable = cmp.Or(unreadable, e.Err)
 		known := slices.ContainsFunc(found, func(newer Entry) bool { return newer.ID == e.ID })
-		ofPlan := e.plan == q.Plan || path.Dir(string(e.ID)) == q.Plan.Namespace+"/"+cluster
-		if ofPlan && q.Allows(e) && !known {
+		ofCluster := e.plan.Namespace == q.Plan.Namespace && lastName[e.ID] == cluster
+		if (e.plan == q.Plan || ofCluster) && q.Allows(e) && !known {
 			found = append(found, e)
 		}
 	}

@@ -84,6 +84,8 @@ type Entry struct {
 	file  fileName
 	blobs []string
 	plan  types.NamespacedName
+	// cluster is the name at that time. With nameInGit, the ID has an earlier one.
+	cluster string
 	// compromisedSince is that of the plan at that time. All inputs of the point are older.
 	compromisedSince time.Time
 	// remembers is true if the point has Point.Data.
@@ -144,7 +146,7 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 	e.Run, e.Commit, e.Time, e.Verified = m.Run, m.Commit, m.Time, m.Verified
 	e.Operation, e.Simulated, e.Promoted = m.Operation, m.Simulated, m.Promoted
 	e.ID, e.plan, e.Repository = m.ID, m.Plan, m.Spec.Source.URL
-	e.compromisedSince = m.CompromisedSince
+	e.cluster, e.compromisedSince = m.Spec.Cluster.Name, m.CompromisedSince
 	e.blobs, e.Data, e.remembers = m.blobs(), m.aboutData(), m.Data != nil
 	l.entries.Store(e.file, *e)
 	return nil

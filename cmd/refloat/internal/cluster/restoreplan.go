@@ -90,7 +90,7 @@ func restorePlan(ctx context.Context, env cli.Env, points *point.Library, name s
 		env.Say("warning: a newer recovery point was passed over: %v", skipped)
 	}
 	env.Say("recovery point %s has plan %s as of %s", p.Name, p.Plan.Name, text.Timestamp(p.Time))
-	restored, err := request.Restore(ctx, c, points, p, func(line string) { env.Print("%s", line) })
+	restored, err := request.Restore(ctx, c, points, p, name, func(line string) { env.Print("%s", line) })
 	if err != nil {
 		return cli.Explain(err, "restore plan "+name)
 	}

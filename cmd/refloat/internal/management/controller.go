@@ -131,7 +131,9 @@ func runController(ctx context.Context, env cli.Env, o *controllerOptions) error
 	if o.CacheDir, err = o.cache(); err != nil {
 		return err
 	}
-	o.Retention, o.Clock, o.System = o.store.retention, wall, o.system()
+	o.Retention = o.store.retention
+	o.Clock = wall
+	o.System = o.system()
 	o.Applier, o.Destroyer = roles.applier, roles.destroyer
 	o.Images = o.images(wall.Now)
 	o.Memory = workMemory(debug.SetMemoryLimit(-1))
@@ -214,7 +216,8 @@ const ownNamespace = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 // election sets the namespace for the Lease of the leader election: that of the accounts, of the pod or
 // of the context. Without the Lease, two controllers would take over each other's runs.
 func (o *controllerOptions) election(env cli.Env) error {
-	o.elect, o.ShardLeasesIn = o.elect && o.sandboxDir == "", o.accountsIn
+	o.elect = o.elect && o.sandboxDir == ""
+	o.ShardLeasesIn = o.accountsIn // the Leases of the leader and of the shards are in one namespace
 	if o.Role.IsShard() && !o.elect {
 		return cli.UsageError("--shard needs leader election, because its Lease shows that the shard has a controller")
 	}

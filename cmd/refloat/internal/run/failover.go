@@ -49,7 +49,7 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 			if o.graceful && o.ungraceful {
 				return cli.UsageError("--graceful cannot be combined with --ungraceful")
 			}
-			name := append(args, "")[0]
+			name := optionalName(args)
 			if o.to != "" && o.to == name {
 				return cli.UsageError("plan %s cannot take over from itself. To return to it: refloat failover back %s", o.to, o.to)
 			}

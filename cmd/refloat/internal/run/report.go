@@ -53,7 +53,7 @@ link to the one before. With -o json or yaml, it prints the full reports.
 Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown.`,
 		Args: o.check,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			name := append(args, "")[0]
+			name := optionalName(args)
 			switch {
 			case o.selector != "":
 				return reportSelected(cmd.Context(), env, &o)

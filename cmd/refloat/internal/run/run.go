@@ -119,7 +119,7 @@ func NewCommand(env cli.Env, op Operation) *cobra.Command {
 		Long:  op.long + "\n\n" + forSeveral + "\n\n" + waitsForRun,
 		Args:  o.onePlanOrMore,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return startRun(cmd.Context(), env, op, o, append(args, "")[0])
+			return startRun(cmd.Context(), env, op, o, optionalName(args))
 		},
 	}
 	flags := cmd.Flags()
@@ -343,4 +343,12 @@ func confirmName(env cli.Env, does, namespace, cluster, given string) error {
 		return cli.UsageError("cancelled, because %q is not %q; nothing was changed", answer, cluster)
 	}
 	return nil
+}
+
+// optionalName returns the only argument of a command; empty if there is none.
+func optionalName(args []string) string {
+	if len(args) == 0 {
+		return ""
+	}
+	return args[0]
 }
