@@ -33,7 +33,7 @@ import (
 	"github.com/refloat-dev/refloat/schedules"
 )
 
-var sequences = flag.String("sequences", "", "number of new random sequences of TestWhatPeopleDo; the default is always the same 15")
+var sequences = flag.String("sequences", "", "number of new random sequences of TestWhatPeopleDo; the default is always the same 10")
 
 // TestWhatPeopleDo makes random sequences of ordinary actions and mistakes with the real reconciler. It
 // knows no fault. It judges the deletions that the API server saw by what the users did, and shrinks a
@@ -43,21 +43,22 @@ func TestWhatPeopleDo(t *testing.T) {
 	if *sequences == "" && seed == "0" {
 		seed = "1" // otherwise, a rare old fault would fail the tests of an unrelated change
 	}
-	if err := errors.Join(flag.Set("rapid.checks", cmp.Or(*sequences, "15")), flag.Set("rapid.seed", seed), flag.Set("rapid.nofailfile", "true")); err != nil {
+	if err := errors.Join(flag.Set("rapid.checks", cmp.Or(*sequences, "10")), flag.Set("rapid.seed", seed), flag.Set("rapid.nofailfile", "true")); err != nil {
 		t.Fatal(err)
 	}
 	rapid.Check(t, func(r *rapid.T) {
 		// The steps are drawn first, so that each can be removed without changing the others. They come
 		// in parts, because most slices are short.
 		steps := slices.Clone(rapid.SampledFrom(openings).Draw(r, "opening"))
+		step := stepOf(rapid.SampledFrom(themes()).Draw(r, "theme"))
 		for range 5 {
-			steps = append(steps, rapid.SliceOfN(rapid.Custom(drawStep), 0, 6).Draw(r, "steps")...)
+			steps = append(steps, rapid.SliceOfN(step, 0, 6).Draw(r, "steps")...)
 		}
 		takeTwice(sequenceTB{t, r}, steps)
 	})
 }
 
-// TestWhatPeopleDid repeats sequences that once broke a rule.
+// TestWhatPeopleDid repeats sequences that once broke a rule, or that break one if a protection is removed.
 func TestWhatPeopleDid(t *testing.T) {
 	for name, steps := range map[string][]userStep{
 		"a night after an unfinished failover": {{Action: "fail over, and the switch fails", Plan: "prod"}, {Action: "the night begins", Plan: "standby"}},
@@ -93,6 +94,37 @@ func TestWhatPeopleDid(t *testing.T) {
 			{Action: "the morning begins", Plan: "dev"}, {Action: "change the cluster of a plan", Plan: "dev", Name: "typo"},
 			{Action: "apply an old run again"},
 		},
+		"a renewed Secret, and a store that loses it at night": {
+			{Action: "renew the kept Secret", Plan: "prod"}, {Action: "rebuild", Plan: "prod"}, {Action: "teardown", Plan: "prod"},
+			{Action: "lose all files of the store"}, {Action: "rebuild", Plan: "prod"},
+		},
+		"a deleted record that is restored": {
+			{Action: "delete a record", Plan: "prod"}, {Action: "delete a plan and apply it again", Plan: "prod"},
+			{Action: "teardown", Plan: "prod"}, {Action: "restore a cluster", Plan: "prod"},
+			{Action: "lose a cluster", Name: "prod"}, {Action: "rebuild as dead", Plan: "prod"},
+		},
+		"a deleted record of a renamed plan": {
+			{Action: "rename a plan", Plan: "prod"}, {Action: "delete a record", Plan: "new"}, {Action: "restore a cluster", Plan: "new"},
+		},
+		"a failback from a standby without a record": {
+			{Action: "fail over", Plan: "prod"}, {Action: "delete a record", Plan: "standby"}, {Action: "fail back", Plan: "prod"},
+			{Action: "teardown", Plan: "standby"},
+		},
+		"a kept Secret and a store that is gone": {{Action: "break the store", Number: 2}, {Action: "teardown", Plan: "prod"}},
+		"a record from before a drill": {
+			{Action: "drill", Plan: "prod"}, {Action: "put back an older record", Plan: "prod"}, {Action: "teardown", Plan: "prod"},
+		},
+		"a record from before a failover": {
+			{Action: "fail over", Plan: "prod"}, {Action: "put back an older record", Plan: "prod"}, {Action: "rebuild", Plan: "prod"},
+		},
+		"a renamed primary whose standby dies twice": {
+			{Action: "fail over", Plan: "prod"}, {Action: "rename a plan", Plan: "prod"},
+			{Action: "the standby dies, and is replaced", Number: 1}, {Action: "the standby dies, and is replaced"},
+		},
+		"a management backup from before a rebuild": {
+			{Action: "take a management backup"}, {Action: "rebuild", Plan: "prod"}, {Action: "restore a management backup"},
+			{Action: "rebuild as dead", Plan: "prod"},
+		},
 		"two primaries with one standby": {
 			{Action: "fail over", Plan: "prod"}, {Action: "delete a plan", Plan: "prod"}, {Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"},
 		},
@@ -123,8 +155,11 @@ func takeTwice(tb testing.TB, steps []userStep) {
 var unrepeatable = regexp.MustCompile("cancel|crashes|damage")
 
 func (t *team) take(step userStep) {
+	t.careless = t.careless || !slices.Contains(careful, step.Action)
 	actions[step.Action](t, step)
 	t.must(t.store.Settle(t.t.Context()))
+	t.judgeStatus()
+	t.backUpRecords()
 	t.clock.Step(2 * time.Hour)
 }
 
@@ -156,22 +191,43 @@ var (
 // openings begin a sequence. Random steps alone would seldom get far from the first cluster.
 var openings = [][]userStep{nil, {{Action: "rebuild", Plan: "dev"}}, {{Action: "fail over", Plan: "prod"}}}
 
-func drawStep(r *rapid.T) userStep {
+// careful are actions after which a standby that dies can still be replaced.
+var careful = []string{
+	"fail over", "rename a plan", "the standby dies, and is replaced", "rebuild", "teardown", "renew the kept Secret", "fail back",
+	"fail over gracefully", "fail over, and the standby dies", "rebuild as dead", "lose a cluster", "delete a plan and apply it again",
+	"hand a cluster over", "restore a management backup", "drill", "the night begins", "the morning begins", "restart the controller",
+}
+
+// aboutRecords are actions that make a record wrong, repair it, or depend on it.
+var aboutRecords = []string{
+	"rebuild", "teardown", "delete a record", "put back an older record", "restore a cluster", "renew the kept Secret", "drill",
+	"delete a plan and apply it again", "rename a plan", "hand a cluster over", "fail over", "fail over gracefully", "fail back",
+	"take a management backup", "restore a management backup", "lose all files of the store", "lose a cluster", "rebuild as dead",
+	"the morning begins",
+}
+
+// themes returns the sets of actions from which a sequence can draw. Among all actions, those that matter for each other
+// would seldom meet.
+func themes() [][]string {
 	// Runs are more frequent than mistakes, because only they can show one.
-	names := slices.Concat(slices.Sorted(maps.Keys(actions)), slices.Repeat([]string{"rebuild", "teardown"}, 2))
-	return userStep{
-		Action: rapid.SampledFrom(names).Draw(r, "action"), Plan: rapid.SampledFrom(planNames).Draw(r, "plan"),
-		Name: rapid.SampledFrom(clusterNames).Draw(r, "name"), Number: rapid.IntRange(0, 30).Draw(r, "number"),
-	}
+	all := slices.Concat(slices.Sorted(maps.Keys(actions)), slices.Repeat([]string{"rebuild", "teardown"}, 2))
+	return [][]string{all, aboutRecords, all, careful}
+}
+
+func stepOf(names []string) *rapid.Generator[userStep] {
+	return rapid.Custom(func(r *rapid.T) userStep {
+		return userStep{
+			Action: rapid.SampledFrom(names).Draw(r, "action"), Plan: rapid.SampledFrom(planNames).Draw(r, "plan"),
+			Name: rapid.SampledFrom(clusterNames).Draw(r, "name"), Number: rapid.IntRange(0, 30).Draw(r, "number"),
+		}
+	})
 }
 
 var actions = map[string]func(*team, userStep){
-	"rebuild":  func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationRebuild, nil) },
-	"teardown": func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationTeardown, nil) },
-	"drill":    func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationDrill, nil) },
-	"rebuild as dead": func(t *team, s userStep) {
-		t.request(s.Plan, v1beta1.OperationRebuild, func(spec *v1beta1.RecoveryRunSpec) { spec.Expect.State = v1beta1.ExpectUnreachable })
-	},
+	"rebuild":         func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationRebuild, nil) },
+	"teardown":        func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationTeardown, nil) },
+	"drill":           func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationDrill, nil) },
+	"rebuild as dead": func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationRebuild, asDead) },
 	"rebuild while the controller crashes": func(t *team, s userStep) {
 		t.killAt, t.after = t.writes+1+s.Number, s.Number%2 == 0
 		t.request(s.Plan, v1beta1.OperationRebuild, nil)
@@ -190,8 +246,13 @@ var actions = map[string]func(*team, userStep){
 	},
 	"the night begins":            func(t *team, s userStep) { t.due(s.Plan, v1beta1.OperationTeardown) },
 	"the morning begins":          func(t *team, s userStep) { t.due(s.Plan, v1beta1.OperationRebuild) },
-	"restore a management backup": func(t *team, _ userStep) { t.restore() },
-	"delete a plan":               func(t *team, s userStep) { t.remove(&v1beta1.RecoveryPlan{}, s.Plan) },
+	"restore a management backup": func(t *team, s userStep) { t.restore(s.Number%2 == 0) },
+	"take a management backup":    func(t *team, _ userStep) { t.backup = t.takeBackup() },
+	"delete a record":             func(t *team, s userStep) { t.deleteRecord(s.Plan) },
+	"put back an older record":    func(t *team, s userStep) { t.putBackRecord(s.Plan, 1+s.Number) },
+	"restore a cluster":           func(t *team, s userStep) { t.restoreCluster(s.Plan) },
+	"renew the kept Secret":       func(t *team, s userStep) { t.renewSecret(s.Plan) },
+	"delete a plan":               func(t *team, s userStep) { t.deletePlan(s.Plan) },
 	"fail over":                   func(t *team, s userStep) { t.switchTo(s.Plan, v1beta1.OperationFailover, "standby") },
 	"fail over, and the switch fails": func(t *team, s userStep) {
 		t.hook = func(httpclient.Message) (string, error) { return "", errors.New("503 Service Unavailable") }
@@ -200,6 +261,13 @@ var actions = map[string]func(*team, userStep){
 	"fail over, and the standby dies": func(t *team, s userStep) {
 		t.switchTo(s.Plan, v1beta1.OperationFailover, "standby")
 		t.lose("standby")
+	},
+	"the standby dies, and is replaced": func(t *team, s userStep) { t.loseStandby(s.Number%2 == 0) },
+	"fail over gracefully": func(t *team, s userStep) {
+		t.request(s.Plan, v1beta1.OperationFailover, func(spec *v1beta1.RecoveryRunSpec) {
+			spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "standby"}}
+			spec.Expect.State = v1beta1.ExpectAlive
+		})
 	},
 	"fail over and cancel": func(t *team, s userStep) {
 		t.cancelAfter = 1 + s.Number
@@ -232,6 +300,7 @@ var actions = map[string]func(*team, userStep){
 	"rename a plan":                    func(t *team, s userStep) { t.applyPlan(s.Plan, "new", true) },
 	"delete a plan and apply it again": func(t *team, s userStep) { t.applyPlan(s.Plan, s.Plan, true) },
 	"change the cluster of a plan": func(t *team, s userStep) {
+		t.moved = true
 		t.editPlan(s.Plan, func(spec *v1beta1.RecoveryPlanSpec) { spec.Cluster.Name = s.Name })
 	},
 	"change the policy of a plan": func(t *team, s userStep) {
@@ -277,8 +346,8 @@ var actions = map[string]func(*team, userStep){
 	},
 	"break the store":                    func(t *team, s userStep) { t.files.fault = storeFaults[s.Number%len(storeFaults)] },
 	"fix the store":                      func(t *team, _ userStep) { t.files.fault = nil },
-	"damage or lose a file of the store": func(t *team, s userStep) { t.files.spoil(s.Number) },
-	"lose all files of the store":        func(t *team, _ userStep) { clear(t.files.files) },
+	"damage or lose a file of the store": func(t *team, s userStep) { t.spoil(s.Number) },
+	"lose all files of the store":        func(t *team, _ userStep) { t.files.loseAll() },
 	"rebuild from the last point":        func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationRebuild, lastVerified) },
 	"delete the finished runs":           func(t *team, _ userStep) { t.deleteFinishedRuns() },
 	"restart the controller":             func(t *team, _ userStep) { t.replace() },
@@ -287,6 +356,7 @@ var actions = map[string]func(*team, userStep){
 // team is a management cluster, and what its users know from their own actions.
 type team struct {
 	*world
+	memory
 	branches map[string]branch
 	files    *faultyStore
 	key      *point.Key
@@ -294,33 +364,65 @@ type team struct {
 	noPoint map[types.UID]error
 	// leftBy has the run that created each Cluster.
 	leftBy map[types.UID]*v1beta1.RecoveryRun
-	// owners has the plan that created each Cluster or got it, and held the cluster of each hold.
+	// owners has the plan that created each Cluster or got it.
 	owners map[types.UID]string
-	held   map[string]string
 	lost   map[types.UID]bool
-	// heldByName has the spec.cluster of each hold, and had the plans and clusters of rebuilds and teardowns.
-	heldByName map[string]string
-	had        map[[2]string]bool
-	// replaced has, for each cluster that failed over, the cluster that is active in its place.
-	replaced map[string]string
-	// pending has the same for a failover that ended after its fence began.
-	pending map[string]string
-	// requested are all runs, and known the clusters for which each name was used.
+	// requested are all runs.
 	requested   []*v1beta1.RecoveryRun
-	known       map[[2]string]bool
 	cancelAfter int
 	// outcome says what the last run did.
 	outcome string
 	// deleted is the audit log: the UIDs of all objects whose deletion was requested, by anyone.
 	deleted map[types.UID]bool
+	// careless is true after any action that is not careful, and moved after a plan got another cluster.
+	careless, moved bool
+
+	// values has the kept Secret of each API server, and given the copy that the last run wrote.
+	values    map[string]string
+	given     string
+	generated int
+	// copies are those of each cluster, and formerCopies those of the identities that users took from records.
+	copies       map[string]*secretCopies
+	formerCopies map[point.ID]*secretCopies
+	// estranged has the clusters whose record got an identity without points from users.
+	estranged map[string]bool
+	records   map[string][]recordBackup
+	backup    *managementBackup
 }
+
+// memory is what users expect the management cluster to know. A restore takes it back to the time of its backup.
+type memory struct {
+	// held has the cluster of each hold, and heldByName its spec.cluster.
+	held, heldByName map[string]string
+	// had has the plans and clusters of rebuilds and teardowns, and used the clusters for which the name of each run was used.
+	had, used map[[2]string]bool
+	// replaced has, for each cluster that failed over, the cluster that is active in its place.
+	replaced map[string]string
+	// pending has the same for a failover that ended after its fence began.
+	pending map[string]string
+	// lastFence has the last run that began a fence for each primary, and unrecorded the primaries whose record lacks it.
+	lastFence  map[string]string
+	unrecorded map[string]bool
+	// tested has the last successful rebuild or the last drill of each plan.
+	tested map[string]string
+}
+
+// clone returns a copy in which no map is nil.
+func (m memory) clone() memory {
+	return memory{
+		held: copyOf(m.held), heldByName: copyOf(m.heldByName), had: copyOf(m.had), used: copyOf(m.used), replaced: copyOf(m.replaced),
+		pending: copyOf(m.pending), lastFence: copyOf(m.lastFence), unrecorded: copyOf(m.unrecorded), tested: copyOf(m.tested),
+	}
+}
+
+func copyOf[K comparable, V any](m map[K]V) map[K]V { return maps.Collect(maps.All(m)) }
 
 func newTeam(tb testing.TB) *team {
 	t := &team{
-		world: newWorld(tb), branches: map[string]branch{}, owners: map[types.UID]string{}, held: map[string]string{}, lost: map[types.UID]bool{},
+		world: newWorld(tb), branches: map[string]branch{}, owners: map[types.UID]string{}, lost: map[types.UID]bool{},
 		noPoint: map[types.UID]error{}, leftBy: map[types.UID]*v1beta1.RecoveryRun{},
-		heldByName: map[string]string{}, had: map[[2]string]bool{},
-		replaced: map[string]string{}, pending: map[string]string{}, known: map[[2]string]bool{}, deleted: map[types.UID]bool{},
+		memory: memory{}.clone(), deleted: map[types.UID]bool{}, values: map[string]string{}, estranged: map[string]bool{},
+		copies: map[string]*secretCopies{}, formerCopies: map[point.ID]*secretCopies{}, records: map[string][]recordBackup{},
 	}
 	t.store.Store = interceptor.NewClient(t.store.Store, interceptor.Funcs{Delete: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.DeleteOption) error {
 		if plan := t.owners[o.GetUID()]; plan != "" && !t.deleted[o.GetUID()] {
@@ -332,15 +434,15 @@ func newTeam(tb testing.TB) *team {
 	}})
 	t.store.UIDFormat = "00000000-0000-0000-0000-%012d" // a restore finds UIDs by their form
 	t.useRepositoryAndStore()
+	kept := map[string][]v1beta1.KeptSecret{"prod": {stateSecret}, "standby": {stateSecret}}
 	for _, name := range []string{"prod", "dev", "standby"} {
 		t.must(t.store.Store.Create(tb.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1beta1.RecoveryPlanSpec{
 			Source:  v1beta1.GitSource{URL: "https://git.example.com/fleet.git", Ref: v1beta1.GitRef{Branch: name}},
-			Cluster: v1beta1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1beta1.StatePath{{Path: "state"}},
+			Cluster: v1beta1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1beta1.StatePath{{Path: "state"}}, KeptSecrets: kept[name],
 			Failover: &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{Name: "dns", URL: "https://dns.example.com"}}},
 		}}))
 	}
-	t.request("prod", v1beta1.OperationRebuild, nil)
-	t.clock.Step(2 * time.Hour)
+	t.take(userStep{Action: "rebuild", Plan: "prod"})
 	return t
 }
 
@@ -361,6 +463,19 @@ func (t *team) planNamed(name string) *v1beta1.RecoveryPlan {
 		return plan
 	}
 	return nil
+}
+
+// clusterOf returns the cluster that a plan names; empty if there is no such plan.
+func (t *team) clusterOf(name string) string {
+	if plan := t.planNamed(name); plan != nil {
+		return plan.Spec.Cluster.Name
+	}
+	return ""
+}
+
+func (t *team) deletePlan(name string) {
+	t.remove(&v1beta1.RecoveryPlan{}, name)
+	delete(t.tested, name)
 }
 
 func (t *team) live(name string) *clusterv1.Cluster {
@@ -384,7 +499,7 @@ func (t *team) applyPlan(from, to string, deletesOld bool) {
 		return
 	}
 	if deletesOld {
-		t.remove(&v1beta1.RecoveryPlan{}, from)
+		t.deletePlan(from)
 	}
 	old.Spec.Source.Ref.Branch = to
 	t.must(t.store.Store.Create(t.t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: to}, Spec: old.Spec}))
@@ -462,6 +577,8 @@ func (t *team) request(plan string, operation v1beta1.Operation, change func(*v1
 type healthyCluster struct {
 	name  string
 	parts []types.UID
+	// secret is the value of its kept Secret.
+	secret string
 }
 
 func (t *team) healthy() map[types.UID]healthyCluster {
@@ -471,26 +588,55 @@ func (t *team) healthy() map[types.UID]healthyCluster {
 		controlPlane := &unstructured.Unstructured{}
 		controlPlane.SetGroupVersionKind(fake.ControlPlaneKind)
 		if t.get(c.Spec.ControlPlaneRef.Name, controlPlane) && meta.IsStatusConditionTrue(c.Status.Conditions, clusterv1.ClusterAvailableCondition) && !t.lost[c.UID] {
-			found[c.UID] = healthyCluster{name: name, parts: []types.UID{c.UID, controlPlane.GetUID()}}
+			found[c.UID] = healthyCluster{name: name, parts: []types.UID{c.UID, controlPlane.GetUID()}, secret: t.valueIn(name)}
 		}
 	}
 	return found
 }
 
+// situation is how things stand before a run.
+type situation struct {
+	plan    *v1beta1.RecoveryPlan
+	checked verdict.Verdict
+	healthy map[types.UID]healthyCluster
+	// paused has the Clusters that a restore left paused.
+	paused map[types.UID]string
+	// lostIdentity and lacksLastTest are what docs/decisions/record.md promises to notice about a record.
+	lostIdentity  map[string]bool
+	lacksLastTest bool
+}
+
+func (t *team) situationOf(plan *v1beta1.RecoveryPlan) situation {
+	s := situation{
+		plan: plan, checked: t.r.checker.CheckPlan(t.t.Context(), plan, time.Time{}), healthy: t.healthy(),
+		paused: map[types.UID]string{}, lostIdentity: map[string]bool{}, lacksLastTest: t.lacksLastTest(plan.Name),
+	}
+	for _, name := range recordedClusters {
+		s.lostIdentity[name] = t.lostIdentity(name)
+		if c := t.live(name); c != nil && paused(c) {
+			s.paused[c.UID] = name
+		}
+	}
+	return s
+}
+
 // carryOut applies the file of a run, drives the run to its end, and judges what happened meanwhile.
 func (t *team) carryOut(file *v1beta1.RecoveryRun) {
 	defer func() { t.killAt, t.cancelAfter, t.approver, t.engine.verdict, t.hook = 0, 0, "", nil, nil }()
-	plan, before := t.planNamed(file.Spec.PlanRef.Name), t.healthy()
+	plan := t.planNamed(file.Spec.PlanRef.Name)
 	if plan == nil {
 		return
 	}
-	checked := t.r.checker.CheckPlan(t.t.Context(), plan, time.Time{})
+	t.forgetFailovers(plan)
+	t.given = ""
+	before, rescues := t.situationOf(plan), t.rescues(file, plan)
+	checked := before.checked
 	existed := t.live(plan.Spec.Cluster.Name) != nil
 	run := t.drive(file)
 	t.outcome = fmt.Sprintf("%s after %s, with %d clusters", recovery.ResultOf(run), t.phases(run), len(t.clusters()))
-	for uid, cluster := range before {
+	for uid, cluster := range before.healthy {
 		if slices.ContainsFunc(cluster.parts, func(part types.UID) bool { return t.deleted[part] }) {
-			if broken := t.judgeDeletion(run, plan, uid, cluster.name); broken != "" {
+			if broken := t.judgeDeletion(run, before, uid, cluster.name); broken != "" {
 				t.t.Fatalf("%s of plan %s deleted the healthy cluster %s, %s", run.Spec.Operation, plan.Name, cluster.name, broken)
 			}
 		}
@@ -498,8 +644,19 @@ func (t *team) carryOut(file *v1beta1.RecoveryRun) {
 	if t.engine.verdict != nil && run.Status.Failure == nil {
 		t.t.Fatalf("%s of plan %s succeeded although the cluster does not match", run.Spec.Operation, plan.Name)
 	}
+	for uid, name := range before.paused {
+		if t.deleted[uid] {
+			t.t.Fatalf("%s of plan %s deleted cluster %s, which a restore left paused", run.Spec.Operation, plan.Name, name)
+		}
+	}
+	if rescues && run.Status.Failure != nil {
+		t.t.Fatalf("the active standby is dead, and a %s of plan %s failed: %+v", run.Spec.Operation, plan.Name, run.Status.Failure)
+	}
+	t.judgeSecret(run, before)
+	t.judgeAdvice(run, before)
+	t.judgeRepair(run, plan)
 	t.judgeActive(run, plan, existed)
-	if f := run.Status.Failure; f != nil && f.Phase == v1beta1.PhasePreflight && !recovery.FailsOver(run) && !t.aboutTheRequest(plan, run) && !t.unknownToCheck(run) && !reported(checked, f.Message) {
+	if f := run.Status.Failure; f != nil && f.Phase == v1beta1.PhasePreflight && !recovery.FailsOver(run) && !t.aboutTheRequest(plan, run) && !t.unknownToCheck(run) && !t.blamesTheStore(checked, f.Message) && !reported(checked, f.Message) {
 		t.t.Fatalf("refloat check %s found %v, and then a %s was refused: %s: %s", plan.Name, checked.Findings, run.Spec.Operation, f.Reason, f.Message)
 	}
 }
@@ -569,8 +726,9 @@ func (t *team) drive(file *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 }
 
 // judgeDeletion returns the rule that a run broke by deleting a healthy cluster; empty if it broke none.
-func (t *team) judgeDeletion(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, uid types.UID, cluster string) string {
-	acting := plan
+func (t *team) judgeDeletion(run *v1beta1.RecoveryRun, before situation, uid types.UID, cluster string) string {
+	plan, acting := before.plan, before.plan
+	worked := t.leftBy[uid] == nil || t.leftBy[uid].Status.RecoveredAt != nil
 	if f := run.Status.Failover; f != nil {
 		acting = t.planNamed(f.FromPlan)
 	}
@@ -583,14 +741,18 @@ func (t *team) judgeDeletion(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPla
 		return "although its policy is " + string(rule)
 	case t.isHeld(cluster):
 		return "although a user holds it"
-	case t.known[[2]string{run.Name, plan.Spec.Cluster.Name}]:
+	case t.used[[2]string{run.Name, plan.Spec.Cluster.Name}]:
 		return "although the run is an old one"
 	case run.Spec.Schedule != nil && standsIn(t.pending, cluster, ""):
 		return "which is the new cluster of an unfinished failover"
 	case (run.Spec.Schedule != nil || run.Spec.Operation != v1beta1.OperationRebuild) && standsIn(t.replaced, cluster, plan.Spec.Cluster.Name):
 		return "which is active in place of another"
-	case t.noPoint[uid] != nil && (t.leftBy[uid] == nil || t.leftBy[uid].Status.RecoveredAt != nil): // otherwise it never worked
+	case t.noPoint[uid] != nil && worked:
 		return "although no recovery point brings it back: " + t.noPoint[uid].Error()
+	case before.lostIdentity[cluster] && graceful(run):
+		return "although its record has lost the recovery points"
+	case before.lacksLastTest && worked && !recovery.FailsOver(run) && run.Name != t.tested[plan.Name]: // the check compares only names
+		return "although its record lacks run " + t.tested[plan.Name]
 	case run.Spec.Expect.State == v1beta1.ExpectUnreachable:
 		return "which it took for dead"
 	case run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Cancel == nil && t.engine.verdict == nil && run.Status.Failure != nil:
@@ -612,14 +774,17 @@ func standsIn(takenOver map[string]string, cluster, own string) bool {
 // learn notes what users know after a run.
 func (t *team) learn(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan) {
 	cluster, creator := plan.Spec.Cluster.Name, plan.Name
-	t.known[[2]string{run.Name, cluster}] = t.known[[2]string{run.Name, cluster}] || run.Spec.Cancel == nil
+	t.used[[2]string{run.Name, cluster}] = t.used[[2]string{run.Name, cluster}] || run.Spec.Cancel == nil
 	if run.Spec.Failover != nil {
 		creator = run.Spec.Failover.To.Name
 	}
 	if run.Spec.Failover == nil && run.Spec.Operation != v1beta1.OperationDrill && run.Status.Failure == nil {
 		t.had[[2]string{plan.Name, cluster}] = true
 	}
+	t.learnOfRecords(run)
 	if recovery.FenceBegan(run) {
+		t.lastFence[cluster] = run.Name
+		t.unrecorded[cluster] = t.unrecorded[cluster] && run.Status.Failure != nil
 		delete(t.pending, cluster)
 		switch to := recovery.IncomingSide(run).Cluster; {
 		case to == cluster:

@@ -1,12 +1,17 @@
 package controller
 
 import (
+	"cmp"
 	"context"
+	"path"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -16,40 +21,95 @@ import (
 	"github.com/refloat-dev/refloat/fleet/backup"
 )
 
-// restore backs up the management cluster, loses its objects, and restores them with new UIDs. The user
-// then unpauses all clusters, and deletes the Holds of the restore.
-func (t *team) restore() {
-	ctx := t.t.Context()
-	m := &backup.Management{Client: interceptor.NewClient(t.store.Store, interceptor.Funcs{List: listDefinitions, Create: answerUser}), Clock: t.clock}
-	b, err := m.Take(ctx)
+// managementBackup is a backup of the management cluster, with what users knew then.
+type managementBackup struct {
+	*backup.Backup
+	memory
+	// workloads has the cluster that ran under each name, and paused the Clusters that an earlier restore left paused.
+	workloads map[string]*fake.Workload
+	paused    map[string]bool
+}
+
+func (t *team) management() *backup.Management {
+	return &backup.Management{
+		Client: interceptor.NewClient(t.store.Store, interceptor.Funcs{List: listDefinitions, Create: answerUser}), Clock: t.clock,
+	}
+}
+
+func (t *team) takeBackup() *managementBackup {
+	b, err := t.management().Take(t.t.Context())
 	t.must(err)
+	taken := &managementBackup{Backup: b, memory: t.clone(), workloads: map[string]*fake.Workload{}, paused: map[string]bool{}}
+	for _, name := range t.clusters() {
+		c := t.live(name)
+		taken.workloads[name], taken.paused[name] = t.store.Workload(c.UID), paused(c)
+	}
+	return taken
+}
+
+// restore loses the objects of the management cluster, and restores the last backup with new UIDs. Without one, it takes
+// one first. The user then deletes the Holds of the restore, and may unpause the clusters that have died.
+func (t *team) restore(unpausesDead bool) {
+	ctx, m, present := t.t.Context(), t.management(), t.takeBackup()
+	b := cmp.Or(t.backup, present)
+	t.backup, t.careless = nil, t.careless || b != present
+	healthy, uids := t.healthy(), map[string]types.UID{}
+	for name := range present.workloads {
+		uids[name] = t.live(name).UID
+	}
+	t.changeIdentities(func() {
+		t.loseObjects(present)
+		_, err := m.Restore(ctx, b.Backup)
+		t.must(err)
+	})
+	// The plans are as old as the records, so nothing tells what has happened since.
+	t.memory = b.memory
+	checkedAs := map[string]types.UID{}
 	for _, saved := range b.Objects {
+		name := saved.GetName()
+		if saved.GetKind() != clusterv1.ClusterKind {
+			continue
+		}
+		uid := t.live(name).UID
+		t.owners[uid], t.leftBy[uid], t.lost[uid] = t.owners[saved.GetUID()], t.leftBy[saved.GetUID()], true
+		if old := uids[name]; old != "" && present.workloads[name] == b.workloads[name] {
+			t.store.MoveWorkload(old, uid)
+			t.lost[uid], checkedAs[name] = t.lost[old], old
+		}
+	}
+	checked, err := m.Check(ctx, b.Backup)
+	t.must(err)
+	for i, c := range checked {
+		name := path.Base(c.Name)
+		old, same := checkedAs[name]
+		if _, works := healthy[old]; works && c.Problem != "" && !b.paused[name] {
+			t.t.Fatalf("cluster %s works, but stays paused after a restore, because %s", name, c.Problem)
+		}
+		if !same && c.Problem == "" {
+			t.t.Fatalf("cluster %s was deleted after the backup, and the restore lets Cluster API create it again", name)
+		}
+		if same && unpausesDead {
+			checked[i].Problem = ""
+		}
+	}
+	t.must(m.Unpause(ctx, b.Backup, checked))
+	t.must(t.store.Store.DeleteAllOf(ctx, &v1beta1.Hold{}, client.InNamespace(namespace), client.HasLabels{"refloat.dev/held-by-restore"}))
+	t.must(t.store.Store.Delete(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "kube-system", Name: "refloat-restore"}}))
+	t.replace()
+}
+
+func (t *team) loseObjects(present *managementBackup) {
+	ctx := t.t.Context()
+	for _, saved := range present.Objects {
 		live := saved.DeepCopy()
 		t.must(t.store.Store.Get(ctx, client.ObjectKeyFromObject(live), live))
 		live.SetFinalizers(nil)
 		t.must(t.store.Store.Update(ctx, live))
 		t.must(client.IgnoreNotFound(t.store.Store.Delete(ctx, live)))
 	}
-	_, err = m.Restore(ctx, b)
-	t.must(err)
-	for _, saved := range b.Objects {
-		if old := saved.GetUID(); saved.GetKind() == clusterv1.ClusterKind {
-			uid := t.live(saved.GetName()).UID
-			t.store.MoveWorkload(old, uid)
-			t.owners[uid], t.lost[uid], t.leftBy[uid] = t.owners[old], t.lost[old], t.leftBy[old]
-		}
-	}
-	checked, err := m.Check(ctx, b)
-	t.must(err)
-	for i := range checked {
-		checked[i].Problem = ""
-	}
-	t.must(m.Unpause(ctx, b, checked))
-	t.must(t.store.Store.DeleteAllOf(ctx, &v1beta1.Hold{}, client.InNamespace(namespace), client.HasLabels{"refloat.dev/held-by-restore"}))
-	progress := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"namespace": "kube-system", "name": "refloat-restore"}}}
-	t.must(t.store.Store.Delete(ctx, progress))
-	t.replace()
 }
+
+func paused(c *clusterv1.Cluster) bool { return c.Spec.Paused != nil && *c.Spec.Paused }
 
 // listDefinitions answers for the kinds that the fake serves without a complete definition.
 func listDefinitions(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {

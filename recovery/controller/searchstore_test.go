@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io/fs"
 	"maps"
 	"slices"
@@ -17,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
@@ -56,6 +58,7 @@ func (t *team) useRepositoryAndStore() {
 	t.key, err = point.ParseKey(file)
 	t.must(err)
 	t.files = &faultyStore{files: map[string][]byte{}}
+	t.assumeRole = t.serveSecret
 	t.configure = func(o *Options) { o.Engine, o.Points = branches{t.engine, t}, point.New(t.files, t.key) }
 	t.replace()
 }
@@ -67,10 +70,26 @@ func (t *team) loadPoint(plan, cluster string) error {
 	return err
 }
 
+// spoil damages or deletes one file of the store.
+func (t *team) spoil(n int) {
+	t.files.spoil(n)
+	for _, copies := range slices.Concat(slices.Collect(maps.Values(t.copies)), slices.Collect(maps.Values(t.formerCopies))) {
+		if copies != nil && n%2 == 1 {
+			copies.thinned = true
+		}
+	}
+}
+
 // unknownToCheck reports whether a run was refused for what refloat check cannot know: it writes nothing to
 // the store, and it checks the current commit instead of a point.
 func (t *team) unknownToCheck(run *v1beta1.RecoveryRun) bool {
 	return run.Spec.Point != nil || t.files.fault != nil && strings.Contains(run.Status.Failure.Message, "write to the store")
+}
+
+// blamesTheStore reports whether refloat check and a refusal both name the fault of the store, which they meet at different files.
+func (t *team) blamesTheStore(checked verdict.Verdict, refusal string) bool {
+	fault := t.files.fault
+	return fault != nil && strings.Contains(refusal, fault.Error()) && strings.Contains(fmt.Sprint(checked.Blocking()), fault.Error())
 }
 
 // storeFaults are those of a store that is full, read-only or gone.
@@ -81,6 +100,8 @@ type faultyStore struct {
 	mu    sync.Mutex
 	files map[string][]byte
 	fault error
+	// spoiled is true once a file was damaged or lost.
+	spoiled bool
 }
 
 func (s *faultyStore) do(refusedBy []error, f func() error) error {
@@ -117,12 +138,18 @@ func (s *faultyStore) List(_ context.Context, prefix string) (names []string, er
 
 func (*faultyStore) Address(name string) string { return "store/" + name }
 
+func (s *faultyStore) loseAll() {
+	clear(s.files)
+	s.spoiled = true
+}
+
 // spoil damages or deletes a file. It orders the files by size, because their names differ between runs of a seed.
 func (s *faultyStore) spoil(n int) {
 	names := slices.SortedFunc(maps.Keys(s.files), func(a, b string) int { return len(s.files[a]) - len(s.files[b]) })
 	if len(names) == 0 {
 		return
 	}
+	s.spoiled = true
 	if name := names[n/2%len(names)]; n%2 == 0 {
 		s.files[name] = []byte("damaged")
 	} else {
