@@ -121,6 +121,10 @@ func TestWhatPeopleDid(t *testing.T) {
 			{Action: "fail over", Plan: "prod"}, {Action: "rename a plan", Plan: "prod"},
 			{Action: "the standby dies, and is replaced", Number: 1}, {Action: "the standby dies, and is replaced"},
 		},
+		"a primary that is applied again after its standby was renamed": {
+			{Action: "fail over", Plan: "prod"}, {Action: "rename a plan", Plan: "standby"},
+			{Action: "delete a plan and apply it again", Plan: "prod"},
+		},
 		"a management backup from before a rebuild": {
 			{Action: "take a management backup"}, {Action: "rebuild", Plan: "prod"}, {Action: "restore a management backup"},
 			{Action: "rebuild as dead", Plan: "prod"},

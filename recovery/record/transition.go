@@ -133,7 +133,8 @@ func (r *Records) Inform(ctx context.Context, plan *v1beta1.RecoveryPlan) error 
 	if others, err := r.SharingPlans(ctx, plan.Namespace, plan.Name, plan.Spec.Cluster.Name); err != nil || len(others) > 0 {
 		return err
 	}
-	return r.show(ctx, plan, role.ActiveStatus)
+	// The record has the name that the plan of the standby had during the failover.
+	return cmp.Or(r.show(ctx, plan, role.ActiveStatus), r.followStandby(ctx, plan))
 }
 
 func (r *Records) followStandby(ctx context.Context, plan *v1beta1.RecoveryPlan) error {
