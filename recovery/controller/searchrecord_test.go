@@ -154,7 +154,7 @@ func (t *team) askForRestore(plan string) error {
 	if err != nil {
 		return err
 	}
-	_, err = request.Restore(ctx, t.asRoot(), points, p, func(string) {})
+	_, err = request.Restore(ctx, t.asRoot(), points, p, q.Plan.Name, func(string) {})
 	return err
 }
 
