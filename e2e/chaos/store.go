@@ -47,7 +47,7 @@ func (s pointStore) load(ctx context.Context, plan types.NamespacedName) (points
 		return nil, err
 	}
 	var id point.ID
-	if clusters, _ := library.Clusters(ctx, point.Query{Plan: plan}); len(clusters) > 0 { // otherwise the list is empty
+	if clusters, _ := library.Clusters(ctx, point.Query{Plan: plan}, ""); len(clusters) > 0 { // otherwise the list is empty
 		id = clusters[0].ID
 	}
 	entries, err := library.List(ctx, id)

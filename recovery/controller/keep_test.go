@@ -28,7 +28,7 @@ func keep(p *v1beta1.RecoveryPlan) { p.Spec.Cluster.CA = v1beta1.CAKeep }
 
 // newKeeping returns a world whose controller has a store in memory, and that store.
 func newKeeping(t *testing.T) (*world, *faultyStore) {
-	keeping := &team{world: newWorld(t)}
+	keeping := &team{world: newWorld(t), values: map[string]string{}}
 	keeping.useRepositoryAndStore()
 	return keeping.world, keeping.files
 }
