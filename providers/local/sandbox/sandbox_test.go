@@ -29,6 +29,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
@@ -108,8 +109,11 @@ func killAndWait(t *testing.T, processes ...process.Record) {
 	}
 }
 
+// core is the process of Cluster API.
+const core = string(assets.ClusterAPICore)
+
 var everyPart = []string{
-	ClusterAPICore, Controller, Provider, "etcd", "kube-apiserver", "kube-controller-manager", Supervisor,
+	core, Controller, Provider, "etcd", "kube-apiserver", "kube-controller-manager", Supervisor,
 }
 
 func assertRunning(t *testing.T, dir string) map[string]int {
@@ -152,8 +156,8 @@ func TestSandboxSurvives(t *testing.T) {
 				}
 			}
 		}
-		if len(listening(t, first[ClusterAPICore])) != 2 {
-			t.Errorf("%s listens on %v, want its health and its webhooks", ClusterAPICore, listening(t, first[ClusterAPICore]))
+		if len(listening(t, first[core])) != 2 {
+			t.Errorf("%s listens on %v, want its health and its webhooks", core, listening(t, first[core]))
 		}
 	})
 	t.Run("a second up restarts only the supervisor", func(t *testing.T) {
@@ -167,7 +171,7 @@ func TestSandboxSurvives(t *testing.T) {
 		}
 	})
 	t.Run("the supervisor restarts killed parts", func(t *testing.T) {
-		for _, name := range []string{Controller, Provider, ClusterAPICore, "kube-apiserver"} {
+		for _, name := range []string{Controller, Provider, core, "kube-apiserver"} {
 			old := pids(t, dir)[name]
 			kill(t, old)
 			awaitOther(t, dir, name, old)
