@@ -64,3 +64,21 @@ func TestFailoverWithData(t *testing.T) {
 		}
 	}
 }
+
+func TestVolumesBeyondTheListAreCounted(t *testing.T) {
+	for claims, unlisted := range map[int]int32{1: 0, v1beta1.ListedVolumes: 0, v1beta1.ListedVolumes + 3: 3} {
+		rendered := &engine.Rendered{}
+		for i := range claims {
+			claim := &unstructured.Unstructured{}
+			claim.SetAPIVersion("v1")
+			claim.SetKind("PersistentVolumeClaim")
+			claim.SetNamespace("shop")
+			claim.SetName(fmt.Sprint("data-", i))
+			rendered.State = append(rendered.State, manifests.Object{Unstructured: claim})
+		}
+		got := volumesOf(&rendering.Result{Rendered: rendered})
+		if got.Unlisted != unlisted || len(got.Empty) != claims-int(unlisted) {
+			t.Errorf("%d claims: %d are listed and %d are not, want %d that are not", claims, len(got.Empty), got.Unlisted, unlisted)
+		}
+	}
+}

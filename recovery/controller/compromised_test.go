@@ -2,6 +2,7 @@ package controller
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -139,6 +140,26 @@ func TestKeysOfACompromisedClusterAreRetired(t *testing.T) {
 	w.must(w.release())
 	w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil))
 	w.hasNoKeys("dev-2")
+}
+
+// TestReplacementNeedsNoKeptSecret covers a Secret whose only copy was saved during the attack. The replacement does
+// not get that copy, and a record that listed it would block every rebuild.
+func TestReplacementNeedsNoKeptSecret(t *testing.T) {
+	w := keeping(t, http.StatusOK)
+	w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
+	w.clock.Step(time.Hour)
+	since := metav1.NewTime(w.clock.Now())
+	w.clock.Step(time.Hour)
+	w.succeeds(w.start("unaware", v1beta1.OperationRebuild, nil))
+	w.mark(since)
+
+	if kept := w.clusterRecord("dev").KeptSecrets; len(kept) != 1 {
+		t.Errorf("the record of the compromised cluster lists %v, want its Secret", kept)
+	}
+	if kept := w.clusterRecord("dev-2").KeptSecrets; len(kept) > 0 {
+		t.Errorf("the record of the replacement lists %v", kept)
+	}
+	w.keptAndReplaced(w.succeeds(w.start("run", v1beta1.OperationRebuild, nil)))
 }
 
 // TestKeysFollowTheClusterBackToItsName takes the guide's way to the old name. Another attack closes it for the keys.
