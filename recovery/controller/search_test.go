@@ -117,6 +117,18 @@ func TestWhatPeopleDid(t *testing.T) {
 		"a record from before a failover": {
 			{Action: "fail over", Plan: "prod"}, {Action: "put back an older record", Plan: "prod"}, {Action: "rebuild", Plan: "prod"},
 		},
+		"a record from before its first point": {
+			{Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"}, {Action: "put back an older record", Plan: "dev"},
+			{Action: "teardown", Plan: "dev"}, {Action: "delete a plan and apply it again", Plan: "dev"}, {Action: "teardown", Plan: "dev"},
+		},
+		"a record that is put back while the store is empty": {
+			{Action: "lose all files of the store"}, {Action: "delete a record", Plan: "prod"},
+			{Action: "put back an older record", Plan: "prod"}, {Action: "teardown", Plan: "prod"}, {Action: "rebuild", Plan: "prod"},
+		},
+		"a failover that tests a standby without a record": {
+			{Action: "rebuild", Plan: "standby"}, {Action: "delete a record", Plan: "standby"}, {Action: "fail over", Plan: "dev"},
+			{Action: "rebuild", Plan: "standby"},
+		},
 		"a renamed primary whose standby dies twice": {
 			{Action: "fail over", Plan: "prod"}, {Action: "rename a plan", Plan: "prod"},
 			{Action: "the standby dies, and is replaced", Number: 1}, {Action: "the standby dies, and is replaced"},
@@ -407,7 +419,7 @@ type memory struct {
 	// lastFence has the last run that began a fence for each primary, and unrecorded the primaries whose record lacks it.
 	lastFence  map[string]string
 	unrecorded map[string]bool
-	// tested has the last successful rebuild or the last drill of each plan.
+	// tested has the last drill of each plan, or the last successful rebuild or failover that verified its cluster.
 	tested map[string]string
 }
 

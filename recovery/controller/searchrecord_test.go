@@ -25,10 +25,13 @@ type recordBackup struct {
 	memory
 }
 
-// recordNow returns the record of a cluster, which is empty if there is none.
+// recordNow returns the record of a cluster, which is empty if there is none. A record without a storeID has the identity
+// that follows from its UID, so a backup from before its first point does not take the points away.
 func (t *team) recordNow(cluster string) v1beta1.ClusterRecordSpec {
 	record := &v1beta1.ClusterRecord{}
-	t.get(cluster, record)
+	if t.get(cluster, record) && record.Spec.StoreID == "" {
+		record.Spec.StoreID = string(point.NewID(namespace, cluster, record.UID))
+	}
 	return record.Spec
 }
 
@@ -112,12 +115,21 @@ func (t *team) hasPoints(id point.ID) bool {
 // lostIdentity reports whether the store has points of a cluster's name, and nothing has replaced them since users
 // took them from its record.
 func (t *team) lostIdentity(cluster string) bool {
-	return t.estranged[cluster] && slices.ContainsFunc(slices.Collect(maps.Keys(t.formerCopies)), func(id point.ID) bool {
-		return strings.HasPrefix(string(id), namespace+"/"+cluster+"/") && t.hasPoints(id)
-	})
+	if !t.estranged[cluster] {
+		return false
+	}
+	present := point.ID(t.recordNow(cluster).StoreID) // an older record can bring a former identity back
+	for id := range t.formerCopies {
+		sameName := strings.HasPrefix(string(id), namespace+"/"+cluster+"/")
+		if sameName && id != present && t.hasPoints(id) {
+			return true
+		}
+	}
+	return false
 }
 
-// lacksLastTest reports whether no record has the last successful rebuild or the last drill of a plan.
+// lacksLastTest reports whether no record has the last run that tested a plan. For a failover, the record of the primary
+// is enough: docs/decisions/record.md names that gap.
 func (t *team) lacksLastTest(plan string) bool {
 	last := t.tested[plan]
 	return last != "" && !slices.ContainsFunc(recordedClusters, func(cluster string) bool {
@@ -190,7 +202,7 @@ func (t *team) learnOfRecords(run *v1beta1.RecoveryRun) {
 	switch operation := run.Spec.Operation; {
 	case operation == v1beta1.OperationDrill && result == v1beta1.ResultFailed:
 		t.tested[to.Plan] = run.Name
-	case operation != v1beta1.OperationTeardown && run.Status.Failure == nil && !recovery.FailsOver(run):
+	case operation != v1beta1.OperationTeardown && run.Status.Failure == nil:
 		t.tested[to.Plan] = run.Name
 	}
 }
