@@ -17,8 +17,9 @@ import (
 // suitesDir has one folder for each suite, with a script run.sh.
 const suitesDir = "e2e/real"
 
-// ciMinutes is the longest time that a suite may take to be run by CI.
-const ciMinutes = 40
+// ciMinutes is the longest time that a suite may take to be run by CI. It leaves a margin, because the
+// table can come from a faster machine: chaos has taken between 36 and 115 minutes.
+const ciMinutes = 30
 
 // productCode selects the files that go into the programs, the chart and the manifests, as pathspecs of Git.
 var productCode = []string{
