@@ -37,8 +37,8 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 	return append(found, blocker(message, "fix it, or test it again with refloat drill")...)
 }
 
-// recordKnowsLastTest blocks if no record has the last rebuild or drill in the status of the plan. The record is then
-// older than the plan, and can lack a commit that failed or a Secret that must be kept.
+// recordKnowsLastTest blocks if no record has the last rebuild, drill or failover in the status of the plan. The record
+// is then older than the plan, and can lack a commit that failed or a Secret that must be kept.
 func recordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
 	last := s.plan.Status.LastTest()
 	if last == nil || !s.previousExists() {
@@ -52,7 +52,7 @@ func recordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
 	elsewhere, page := false, &v1beta1.ClusterRecordList{}
 	err = s.Pages(ctx, s.plan.Namespace, page, func() {
 		for _, other := range page.Items {
-			elsewhere = elsewhere || consent.Remembers(other.Spec, last.Name)
+			elsewhere = elsewhere || testedIn(other.Spec, last)
 		}
 	})
 	if err != nil || elsewhere {
@@ -61,6 +61,15 @@ func recordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
 	message := fmt.Sprintf("ClusterRecord %s lacks run %s, so it was deleted, edited or restored from an older backup",
 		s.plan.Spec.Cluster.Name, last.Name)
 	return blocker(message, "bring the newer record back, or test the plan again with refloat drill")
+}
+
+// testedIn reports whether a run tested the cluster of a record. The record of a primary has the names of its failovers,
+// but those tested the standby.
+func testedIn(known v1beta1.ClusterRecordSpec, run *v1beta1.LastRun) bool {
+	if run.Operation == v1beta1.OperationFailover {
+		return known.Incarnation.Run == run.Name
+	}
+	return consent.Remembers(known, run.Name)
 }
 
 // drilledLately warns if the last rebuild or drill that succeeded is older than the plan allows.

@@ -129,6 +129,14 @@ func TestWhatPeopleDid(t *testing.T) {
 			{Action: "rebuild", Plan: "standby"}, {Action: "delete a record", Plan: "standby"}, {Action: "fail over", Plan: "dev"},
 			{Action: "rebuild", Plan: "standby"},
 		},
+		"an active standby without a record and without points": {
+			{Action: "rebuild", Plan: "standby"}, {Action: "fail over", Plan: "prod"}, {Action: "delete a record", Plan: "standby"},
+			{Action: "lose all files of the store"}, {Action: "rebuild", Plan: "standby"},
+		},
+		"an active standby with a record from before the failover": {
+			{Action: "rebuild", Plan: "standby"}, {Action: "fail over", Plan: "prod"},
+			{Action: "put back an older record", Plan: "standby"}, {Action: "rebuild", Plan: "standby"},
+		},
 		"a renamed primary whose standby dies twice": {
 			{Action: "fail over", Plan: "prod"}, {Action: "rename a plan", Plan: "prod"},
 			{Action: "the standby dies, and is replaced", Number: 1}, {Action: "the standby dies, and is replaced"},
@@ -420,7 +428,7 @@ type memory struct {
 	lastFence  map[string]string
 	unrecorded map[string]bool
 	// tested has the last drill of each plan, or the last successful rebuild or failover that verified its cluster.
-	tested map[string]string
+	tested map[string]planTest
 }
 
 // clone returns a copy in which no map is nil.
@@ -767,8 +775,8 @@ func (t *team) judgeDeletion(run *v1beta1.RecoveryRun, before situation, uid typ
 		return "although no recovery point brings it back: " + t.noPoint[uid].Error()
 	case before.lostIdentity[cluster] && graceful(run):
 		return "although its record has lost the recovery points"
-	case before.lacksLastTest && worked && !recovery.FailsOver(run) && run.Name != t.tested[plan.Name]: // the check compares only names
-		return "although its record lacks run " + t.tested[plan.Name]
+	case before.lacksLastTest && worked && !recovery.FailsOver(run) && run.Name != t.tested[plan.Name].run: // the check compares only names
+		return "although its record lacks run " + t.tested[plan.Name].run
 	case run.Spec.Expect.State == v1beta1.ExpectUnreachable:
 		return "which it took for dead"
 	case run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Cancel == nil && t.engine.verdict == nil && run.Status.Failure != nil:

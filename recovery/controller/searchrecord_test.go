@@ -128,13 +128,22 @@ func (t *team) lostIdentity(cluster string) bool {
 	return false
 }
 
-// lacksLastTest reports whether no record has the last run that tested a plan. For a failover, the record of the primary
-// is enough: docs/decisions/record.md names that gap.
+// planTest is a run that tested a plan.
+type planTest struct {
+	run string
+	// primary is the cluster from which the run failed over to the plan. Its record says nothing about the standby.
+	primary string
+}
+
+// lacksLastTest reports whether no record has the last run that tested a plan.
 func (t *team) lacksLastTest(plan string) bool {
 	last := t.tested[plan]
-	return last != "" && !slices.ContainsFunc(recordedClusters, func(cluster string) bool {
+	return last.run != "" && !slices.ContainsFunc(recordedClusters, func(cluster string) bool {
+		if cluster == last.primary && cluster != t.clusterOf(plan) {
+			return false
+		}
 		record := t.recordNow(cluster)
-		return consent.Remembers(record, last) || record.Incarnation.Run == last
+		return consent.Remembers(record, last.run) || record.Incarnation.Run == last.run
 	})
 }
 
@@ -201,8 +210,10 @@ func (t *team) learnOfRecords(run *v1beta1.RecoveryRun) {
 	}
 	switch operation := run.Spec.Operation; {
 	case operation == v1beta1.OperationDrill && result == v1beta1.ResultFailed:
-		t.tested[to.Plan] = run.Name
+		t.tested[to.Plan] = planTest{run: run.Name}
+	case operation == v1beta1.OperationFailover && run.Status.Failure == nil:
+		t.tested[to.Plan] = planTest{run: run.Name, primary: run.Status.Failover.PrimaryCluster}
 	case operation != v1beta1.OperationTeardown && run.Status.Failure == nil:
-		t.tested[to.Plan] = run.Name
+		t.tested[to.Plan] = planTest{run: run.Name}
 	}
 }

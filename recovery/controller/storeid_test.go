@@ -390,3 +390,36 @@ func TestOlderRecordStopsADeletion(t *testing.T) {
 	w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
 	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
 }
+
+// TestRecordOfAnActiveStandby checks that only the standby's own record can show that it is as new as the failover.
+func TestRecordOfAnActiveStandby(t *testing.T) {
+	afterFailover := func(t *testing.T) *world {
+		w := newWorld(t)
+		w.plan(nil)
+		w.other()
+		w.existing(earlier)
+		w.requestRun("over", v1beta1.OperationFailover)
+		w.succeeds("over")
+		return w
+	}
+	t.Run("deleted", func(t *testing.T) {
+		w := afterFailover(t)
+		w.must(w.store.Store.Delete(t.Context(), recordOf("spare")))
+		w.refusedBoth("other", v1beta1.OperationRebuild, v1beta1.ReasonUnrecoverable, "ClusterRecord spare lacks run over")
+		w.requestFor("other", "drill", v1beta1.OperationDrill)
+		w.succeeds("drill")
+		w.requestFor("other", "again", v1beta1.OperationRebuild)
+		w.succeeds("again")
+	})
+	t.Run("intact after a failed rebuild", func(t *testing.T) {
+		w := afterFailover(t)
+		w.engine.verdict = &report.Verification{Rendered: w.engine.objects, Matched: w.engine.objects - 1, Missing: 1}
+		w.requestFor("other", "failed", v1beta1.OperationRebuild)
+		w.failsWith("failed", v1beta1.ReasonNotMatching)
+		for _, finding := range w.checked("other").Findings {
+			if strings.Contains(finding.Message, "lacks run") {
+				t.Errorf("refloat check blames the record: %s", finding.Message)
+			}
+		}
+	})
+}

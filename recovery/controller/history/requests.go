@@ -42,6 +42,10 @@ func (s *Store) RememberResult(ctx context.Context, run *v1beta1.RecoveryRun) er
 			if cluster != recovery.IncomingSide(run).Cluster {
 				return nil
 			}
+			// The status of the standby's plan will name this run, and a check compares that with the standby's record.
+			if run.Spec.Operation == v1beta1.OperationFailover && run.Status.Failure == nil {
+				consent.Remember(spec, run)
+			}
 			return record.AddCommit(ctx, s.Access, spec, run, s.Clock.Now())
 		})
 		// A namespace that is being deleted accepts no new record, and waits for this run.
