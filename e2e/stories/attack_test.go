@@ -81,9 +81,14 @@ func TestAfterAnAttack(t *testing.T) {
 		t.Error("the output has the value of a Secret")
 	}
 
+	// A job that applies the file of the plan again must not end the isolation.
+	box.run(t, "rebuild", "-f", plan, "--confirm", name).says(t, 2, "refloat cluster release")
 	stored := &v1beta1.RecoveryPlan{}
 	check(t, c.Get(ctx, client.ObjectKey{Namespace: "default", Name: name}, stored))
 	clean := stored.Spec.Cluster.Name
+	if clean == name || stored.CompromisedSince() == nil {
+		t.Fatalf("the plan names cluster %s, and is compromised since %v", clean, stored.CompromisedSince())
+	}
 	config := workload(t, clean)
 	kube := kubernetes.NewForConfigOrDie(config)
 	if _, err := kube.CoreV1().Secrets("default").Get(ctx, "planted", metav1.GetOptions{}); !apierrors.IsNotFound(err) {
@@ -180,4 +185,25 @@ func TestOnlyTheStoreIsLeft(t *testing.T) {
 	empty.run(t, append([]string{"cluster", "restore"}, store...)...).says(t, 0, name+" -n default")
 	empty.run(t, append([]string{"cluster", "restore", name}, store...)...).says(t, 0, "secret/"+name+" created", "recoveryplan/"+name+" created")
 	empty.run(t, "rebuild", name, "--last-verified").says(t, 0, points[0].Name)
+}
+
+// TestRestoreAPlanThatNeedsApproval checks that Refloat's admission policy accepts the plan that cluster restore creates.
+func TestRestoreAPlanThatNeedsApproval(t *testing.T) {
+	mostlyWaits(t)
+	const name = "restored-guarded"
+	ctx, c := t.Context(), managementClient(t)
+	repo := newRepository(t, map[string]string{"state/database.yaml": secretInGit("database")})
+	box.must(t, "rebuild", "-f", repo.plan(t, name, "  teardown: {policy: NeedsApproval}\n", "state"), "--confirm", name)
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+	check(t, c.Delete(ctx, plan))
+
+	box.run(t, "cluster", "restore", name).says(t, 0, "recoveryplan/"+name+" created")
+	check(t, c.Get(ctx, client.ObjectKeyFromObject(plan), plan))
+	if policy := plan.Spec.Teardown.Policy; policy != v1beta1.TeardownNeedsApproval {
+		t.Errorf("the restored plan has the policy %q", policy)
+	}
+
+	cluster := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+	cluster.APIVersion, cluster.Kind = "cluster.x-k8s.io/v1beta2", "Cluster"
+	check(t, c.Delete(ctx, cluster)) // a teardown would need a second user
 }

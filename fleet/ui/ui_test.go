@@ -196,6 +196,18 @@ func TestFailedRebuildOffersTheLastPoint(t *testing.T) {
 	send(t, page, "/runs/offer/morning", nil, bearer(key)...).expect(t, "the failed run", http.StatusOK, "refloat rebuild dev -n offer --last-verified")
 }
 
+func TestStandbyListsTheFailoverToIt(t *testing.T) {
+	const namespace = "standby"
+	f := &fleet{namespace: namespace}
+	f.plan("prod-eu", "prod", false, 0, 0)
+	f.plan("prod-us", "prod", true, 0, 0)
+	run := f.run("outage", "prod-eu", v1beta1.OperationFailover, time.Hour)
+	run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "prod-us"}}
+	finish(toWaves(run), 8*time.Minute)
+	page := local(t.Context(), options(grant(t, seed(t, f), namespace, "ana", "refloat-viewer"), namespace))
+	send(t, page, "/plans/standby/prod-us", nil, bearer(key)...).expect(t, "the standby", http.StatusOK, "/runs/standby/outage")
+}
+
 func TestFactsOfAPlan(t *testing.T) {
 	const namespace = "facts"
 	page := local(t.Context(), options(grant(t, seed(t, team(t, namespace)), namespace, "ana", "refloat-viewer"), namespace))
