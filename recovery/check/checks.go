@@ -150,6 +150,7 @@ func list() []line {
 		{do: saveCAKeys, in: deletions | secondLook},
 		{do: pointStored, in: deletions | failovers | secondLook},
 		{name: checkRecoveryPoint, do: pointReadable, in: forecasts, limit: storeLimit},
+		{do: oldRecordKnowsLastTest, in: failovers | secondLook},
 		{do: findConsequences, in: deletions | failovers},
 		{do: noBlockers, in: deletions | failovers}, // last, because blockers do not protect a dead cluster
 		{do: noBlockersAgain, in: secondLook},

@@ -37,39 +37,64 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 	return append(found, blocker(message, "fix it, or test it again with refloat drill")...)
 }
 
-// recordKnowsLastTest blocks if no record has the last rebuild, drill or failover in the status of the plan. The record
-// is then older than the plan, and can lack a commit that failed or a Secret that must be kept.
+// recordKnowsLastTest blocks if the record is older than the plan, because it can then lack a commit that failed or a
+// Secret that must be kept. Without a cluster to protect it only warns, because a failover to the plan would be refused.
 func recordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
-	last := s.plan.Status.LastTest()
-	if last == nil || !s.previousExists() {
+	const remedy = "bring the newer record back, or test the plan again with refloat drill"
+	problem, err := s.missingTest(ctx, s.plan)
+	switch {
+	case problem == "":
+		return failure(err)
+	case !s.previousExists():
+		return warning(problem, remedy)
+	}
+	return blocker(problem, remedy)
+}
+
+// oldRecordKnowsLastTest makes the same check for the working cluster that a failover or failback deletes.
+func oldRecordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
+	scope := s.scope()
+	deletes := s.previousExists() && scope.Intent.Graceful() && scope.Intent.Deletes()
+	if !scope.FailsOver() || !deletes || s.run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
 		return nil
 	}
-	own, err := s.record(ctx)
-	if err != nil || own.Incarnation.Run == last.Name || consent.Remembers(own, last.Name) {
+	plan, err := s.PlanNamed(ctx, scope.Namespace, scope.Old.Plan)
+	if plan == nil {
 		return failure(err)
 	}
+	problem, err := s.missingTest(ctx, plan)
+	if problem == "" {
+		return failure(err)
+	}
+	return refusal(v1beta1.ReasonUnrecoverable,
+		"%s; nothing was fenced. Bring the newer record back, or run refloat drill %s -n %s", problem, plan.Name, plan.Namespace)
+}
+
+// missingTest returns a sentence if no record has the last rebuild, drill or failover in the status of a plan.
+func (s *Subject) missingTest(ctx context.Context, plan *v1beta1.RecoveryPlan) (string, error) {
+	last, cluster := plan.Status.LastTest(), plan.Spec.Cluster.Name
+	if last == nil {
+		return "", nil
+	}
+	own, err := s.ClusterRecord(ctx, plan.Namespace, cluster)
+	if err != nil || own.Incarnation.Run == last.Name || consent.Remembers(own, last.Name) {
+		return "", err
+	}
 	// The plan may have named another cluster at that time.
+	tested := consent.Remembers
+	if last.Operation == v1beta1.OperationFailover {
+		tested = consent.TookOverIn // the primary remembers the run, too
+	}
 	elsewhere, page := false, &v1beta1.ClusterRecordList{}
-	err = s.Pages(ctx, s.plan.Namespace, page, func() {
+	err = s.Pages(ctx, plan.Namespace, page, func() {
 		for _, other := range page.Items {
-			elsewhere = elsewhere || testedIn(other.Spec, last)
+			elsewhere = elsewhere || tested(other.Spec, last.Name)
 		}
 	})
 	if err != nil || elsewhere {
-		return failure(err)
+		return "", err
 	}
-	message := fmt.Sprintf("ClusterRecord %s lacks run %s, so it was deleted, edited or restored from an older backup",
-		s.plan.Spec.Cluster.Name, last.Name)
-	return blocker(message, "bring the newer record back, or test the plan again with refloat drill")
-}
-
-// testedIn reports whether a run tested the cluster of a record. The record of a primary has the names of its failovers,
-// but those tested the standby.
-func testedIn(known v1beta1.ClusterRecordSpec, run *v1beta1.LastRun) bool {
-	if run.Operation == v1beta1.OperationFailover {
-		return known.Incarnation.Run == run.Name
-	}
-	return consent.Remembers(known, run.Name)
+	return fmt.Sprintf("ClusterRecord %s lacks run %s, so it was deleted, edited or restored from an older backup", cluster, last.Name), nil
 }
 
 // drilledLately warns if the last rebuild or drill that succeeded is older than the plan allows.

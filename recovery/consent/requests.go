@@ -25,6 +25,8 @@ const (
 	// bring one back, and copies have an annotation.
 	rememberedTimes   = 100
 	scheduledRequests = "Scheduled"
+	// takeovers is the list of the failovers to a cluster. They are runs of another plan.
+	takeovers = "Takeover"
 )
 
 // Repeated refuses a run that repeats an earlier one: it was created again under its name,
@@ -78,10 +80,25 @@ func requestNamed(requests map[string]string, name string) (uid string, known bo
 // Remember stores the run in the record, as the newest. A known name keeps the UID of its first run,
 // so that later ones stay refused.
 func Remember(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
-	list, limit := string(run.Spec.Operation), rememberedRequests
 	if run.Spec.Schedule != nil {
-		list, limit = scheduledRequests, rememberedTimes
+		remember(record, run, scheduledRequests, rememberedTimes)
+		return
 	}
+	remember(record, run, string(run.Spec.Operation), rememberedRequests)
+}
+
+// RememberTakeover stores a failover in the record of the cluster that took over.
+func RememberTakeover(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
+	remember(record, run, takeovers, rememberedRequests)
+}
+
+// TookOverIn reports whether RememberTakeover has stored a run of this name.
+func TookOverIn(record v1beta1.ClusterRecordSpec, run string) bool {
+	_, known := requestNamed(map[string]string{takeovers: record.Requests[takeovers]}, run)
+	return known
+}
+
+func remember(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun, list string, limit int) {
 	uid, known := requestNamed(record.Requests, run.Name)
 	if !known {
 		uid = digest(string(run.UID))

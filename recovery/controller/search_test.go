@@ -137,6 +137,10 @@ func TestWhatPeopleDid(t *testing.T) {
 			{Action: "rebuild", Plan: "standby"}, {Action: "fail over", Plan: "prod"},
 			{Action: "put back an older record", Plan: "standby"}, {Action: "rebuild", Plan: "standby"},
 		},
+		"a failback from a standby with an older record": {
+			{Action: "rebuild", Plan: "standby"}, {Action: "fail over", Plan: "prod"},
+			{Action: "put back an older record", Plan: "standby"}, {Action: "fail back", Plan: "prod"},
+		},
 		"a renamed primary whose standby dies twice": {
 			{Action: "fail over", Plan: "prod"}, {Action: "rename a plan", Plan: "prod"},
 			{Action: "the standby dies, and is replaced", Number: 1}, {Action: "the standby dies, and is replaced"},
@@ -627,13 +631,16 @@ type situation struct {
 	paused map[types.UID]string
 	// lostIdentity and lacksLastTest are what docs/decisions/record.md promises to notice about a record.
 	lostIdentity  map[string]bool
-	lacksLastTest bool
+	lacksLastTest map[string]bool
 }
 
 func (t *team) situationOf(plan *v1beta1.RecoveryPlan) situation {
 	s := situation{
 		plan: plan, checked: t.r.checker.CheckPlan(t.t.Context(), plan, time.Time{}), healthy: t.healthy(),
-		paused: map[types.UID]string{}, lostIdentity: map[string]bool{}, lacksLastTest: t.lacksLastTest(plan.Name),
+		paused: map[types.UID]string{}, lostIdentity: map[string]bool{}, lacksLastTest: map[string]bool{},
+	}
+	for _, name := range planNames {
+		s.lacksLastTest[name] = t.lacksLastTest(name)
 	}
 	for _, name := range recordedClusters {
 		s.lostIdentity[name] = t.lostIdentity(name)
@@ -775,8 +782,9 @@ func (t *team) judgeDeletion(run *v1beta1.RecoveryRun, before situation, uid typ
 		return "although no recovery point brings it back: " + t.noPoint[uid].Error()
 	case before.lostIdentity[cluster] && graceful(run):
 		return "although its record has lost the recovery points"
-	case before.lacksLastTest && worked && !recovery.FailsOver(run) && run.Name != t.tested[plan.Name].run: // the check compares only names
-		return "although its record lacks run " + t.tested[plan.Name].run
+	case before.lacksLastTest[acting.Name] && worked && (graceful(run) || !recovery.FailsOver(run)) &&
+		run.Name != t.tested[acting.Name].run: // the check compares only names
+		return "although its record lacks run " + t.tested[acting.Name].run
 	case run.Spec.Expect.State == v1beta1.ExpectUnreachable:
 		return "which it took for dead"
 	case run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Cancel == nil && t.engine.verdict == nil && run.Status.Failure != nil:

@@ -402,6 +402,10 @@ func TestRecordOfAnActiveStandby(t *testing.T) {
 		w.succeeds("over")
 		return w
 	}
+	failBack := func(w *world, name string) {
+		w.requestRun(name, v1beta1.OperationFailback)
+		w.revise(name, func(s *v1beta1.RecoveryRunSpec) { s.Expect.State = v1beta1.ExpectAlive })
+	}
 	t.Run("deleted", func(t *testing.T) {
 		w := afterFailover(t)
 		w.must(w.store.Store.Delete(t.Context(), recordOf("spare")))
@@ -411,14 +415,41 @@ func TestRecordOfAnActiveStandby(t *testing.T) {
 		w.requestFor("other", "again", v1beta1.OperationRebuild)
 		w.succeeds("again")
 	})
+	t.Run("deleted before a failback", func(t *testing.T) {
+		w := afterFailover(t)
+		w.must(w.store.Store.Delete(t.Context(), recordOf("spare")))
+		clear(w.deletes)
+		failBack(w, "back")
+		w.failsWith("back", v1beta1.ReasonUnrecoverable, "ClusterRecord spare lacks run over", "refloat drill other")
+		if len(w.deletes) > 0 {
+			t.Errorf("it deleted %v", w.deletes)
+		}
+		w.requestFor("other", "drill", v1beta1.OperationDrill)
+		w.succeeds("drill")
+		failBack(w, "again")
+		w.succeeds("again")
+	})
+	t.Run("deleted after a failback", func(t *testing.T) {
+		w := afterFailover(t)
+		failBack(w, "back")
+		w.succeeds("back")
+		w.must(w.store.Store.Delete(t.Context(), recordOf("spare")))
+		if v := w.checked("other"); len(v.Blocking()) > 0 || !strings.Contains(fmt.Sprint(v.Findings), "lacks run over") {
+			t.Errorf("refloat check found %v, want a warning about the record", v.Findings)
+		}
+	})
 	t.Run("intact after a failed rebuild", func(t *testing.T) {
 		w := afterFailover(t)
 		w.engine.verdict = &report.Verification{Rendered: w.engine.objects, Matched: w.engine.objects - 1, Missing: 1}
 		w.requestFor("other", "failed", v1beta1.OperationRebuild)
 		w.failsWith("failed", v1beta1.ReasonNotMatching)
-		for _, finding := range w.checked("other").Findings {
-			if strings.Contains(finding.Message, "lacks run") {
-				t.Errorf("refloat check blames the record: %s", finding.Message)
+		for _, cluster := range []string{"spare", "renamed"} {
+			plan, err := w.r.PlanNamed(t.Context(), namespace, "other")
+			w.must(err)
+			plan.Spec.Cluster.Name = cluster
+			w.must(w.store.Store.Update(t.Context(), plan))
+			if found := fmt.Sprint(w.checked("other").Findings); strings.Contains(found, "lacks run") {
+				t.Errorf("refloat check blames the record of %s: %s", cluster, found)
 			}
 		}
 	})

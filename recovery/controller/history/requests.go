@@ -44,7 +44,7 @@ func (s *Store) RememberResult(ctx context.Context, run *v1beta1.RecoveryRun) er
 			}
 			// The status of the standby's plan will name this run, and a check compares that with the standby's record.
 			if run.Spec.Operation == v1beta1.OperationFailover && run.Status.Failure == nil {
-				consent.Remember(spec, run)
+				consent.RememberTakeover(spec, run)
 			}
 			return record.AddCommit(ctx, s.Access, spec, run, s.Clock.Now())
 		})
