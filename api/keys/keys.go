@@ -38,6 +38,8 @@ const (
 	// one on each line. They still cannot approve. The API server lets a user change it only if the change also makes or
 	// leaves that user the last author.
 	AnnotationEarlierAuthors = "refloat.dev/earlier-authors"
+	// AnnotationSnoozeUntil is refused on plans and schedules. It has no effect, and a user who sets it expects the cluster to stay.
+	AnnotationSnoozeUntil = "refloat.dev/snooze-until"
 	// AnnotationCheck of a plan requests a check now. Each new value requests one.
 	AnnotationCheck = "refloat.dev/check"
 	// AnnotationReleased of a plan has the UID of the Cluster that a user released. Users cannot write its record.

@@ -2,7 +2,6 @@
 package yamldoc
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -11,20 +10,23 @@ import (
 	"time"
 
 	utiljson "k8s.io/apimachinery/pkg/util/json"
+	kubejson "sigs.k8s.io/json"
 	"sigs.k8s.io/yaml"
 )
 
-// Decode decodes an object of Refloat like an API server. The YAML library alone would accept a
-// number for a text, and read the tag 1.10 as 1.1.
+// Decode decodes an object of Refloat like an API server. It refuses an unknown field with its path, also if only
+// its case is wrong. The YAML library alone would accept a number for a text, and read the tag 1.10 as 1.1.
 func Decode(document []byte, into any) error {
 	text, err := yaml.YAMLToJSONStrict(document)
 	if err != nil {
 		return Explain(err)
 	}
-	decoder := json.NewDecoder(bytes.NewReader(text))
-	decoder.DisallowUnknownFields()
-	if err := decoder.Decode(into); err != nil {
+	unknown, err := kubejson.UnmarshalStrict(text, into)
+	if err != nil {
 		return Explain(err)
+	}
+	if len(unknown) > 0 {
+		return unknown[0]
 	}
 	return nil
 }

@@ -16,10 +16,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	kubejson "sigs.k8s.io/json"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/yamldoc"
 	"github.com/refloat-dev/refloat/schedules"
@@ -60,23 +60,25 @@ func ReadFile(name string, content []byte) (*Input, error) {
 	return in, nil
 }
 
+// add decodes a document into a new item of the list for its kind.
 func (in *Input) add(document []byte) error {
-	var meta metav1.PartialObjectMetadata
+	var meta metav1.TypeMeta
 	if err := yaml.Unmarshal(document, &meta); err != nil {
 		return err
 	}
-	switch meta.GroupVersionKind() {
+	kind := meta.GroupVersionKind()
+	switch kind {
 	case v1beta1.GroupVersion.WithKind("RecoverySchedule"):
-		if meta.Name == "" {
-			return errors.New("metadata.name is missing")
-		}
-		return decode(document, &in.Schedules)
+		return crds.Decode(document, newItem(&in.Schedules))
 	case v1beta1.GroupVersion.WithKind("RecoveryPlan"):
-		return decode(document, &in.Plans)
+		return crds.DecodePlan(document, newItem(&in.Plans))
 	case v1beta1.GroupVersion.WithKind("Hold"):
-		return decode(document, &in.Holds)
+		return yamldoc.Decode(document, newItem(&in.Holds))
 	case corev1.SchemeGroupVersion.WithKind("ConfigMap"):
-		return decode(document, &in.ConfigMaps)
+		return yamldoc.Decode(document, newItem(&in.ConfigMaps))
+	}
+	if kind.Group == v1beta1.GroupVersion.Group && kind.Version != v1beta1.GroupVersion.Version {
+		return fmt.Errorf("apiVersion is %s, but must be %s", meta.APIVersion, v1beta1.GroupVersion)
 	}
 	if meta.Kind == "" && !yamldoc.OnlyComments(document) {
 		return errors.New("kind is missing")
@@ -84,22 +86,11 @@ func (in *Input) add(document []byte) error {
 	return nil
 }
 
-// decode appends the object of a document to a list. It refuses unknown fields, also if only their case is wrong.
-func decode[T any](document []byte, list *[]T) error {
-	data, err := yaml.YAMLToJSONStrict(document)
-	if err != nil {
-		return err
-	}
-	var object T
-	unknown, err := kubejson.UnmarshalStrict(data, &object)
-	if err != nil {
-		return err
-	}
-	if len(unknown) > 0 {
-		return unknown[0]
-	}
-	*list = append(*list, object)
-	return nil
+// newItem appends an empty item to a list, and returns its address.
+func newItem[T any](list *[]T) *T {
+	var empty T
+	*list = append(*list, empty)
+	return &(*list)[len(*list)-1]
 }
 
 // ReadCluster reads a schedule from the management cluster, with its calendar and the plans, holds and records of its namespace.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/fleet/onboard"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -48,7 +49,7 @@ paths from there. Paths can use ${CLUSTER_NAME}. Nothing is changed without --ad
 }
 
 func (o *importOptions) run(ctx context.Context, env cli.Env, names []string) error {
-	if cli.Credentials.MatchString(o.URL) {
+	if crds.Credentials.MatchString(o.URL) {
 		return cli.UsageError("--git must not contain credentials. Put them into a Secret and set spec.source.secretRef of the plan")
 	}
 	c, namespace, err := env.Connect()
