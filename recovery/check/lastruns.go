@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/record"
@@ -38,14 +39,16 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 }
 
 // recordKnowsLastTest blocks if the record is older than the plan, because it can then lack a commit that failed or a
-// Secret that must be kept. Without a cluster to protect it only warns, because a failover to the plan would be refused.
+// Secret that must be kept. It only warns if no working cluster is at stake: nothing is deleted, or a failover leaves
+// a dead cluster. A doubt about the record of the standby must not keep production down.
 func recordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
 	const remedy = "bring the newer record back, or test the plan again with refloat drill"
 	problem, err := s.missingTest(ctx, s.plan)
+	leavesDead := s.scope().FailsOver() && !s.scope().Intent.Graceful()
 	switch {
 	case problem == "":
 		return failure(err)
-	case !s.previousExists():
+	case !s.previousExists(), leavesDead:
 		return warning(problem, remedy)
 	}
 	return blocker(problem, remedy)
@@ -54,8 +57,10 @@ func recordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
 // oldRecordKnowsLastTest makes the same check for the working cluster that a failover or failback deletes.
 func oldRecordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
 	scope := s.scope()
-	deletes := s.previousExists() && scope.Intent.Graceful() && scope.Intent.Deletes()
-	if !scope.FailsOver() || !deletes || s.run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
+	if !scope.FailsOver() || !scope.Intent.Graceful() {
+		return nil
+	}
+	if !s.atStake().Protected(s.run) || s.run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
 		return nil
 	}
 	plan, err := s.PlanNamed(ctx, scope.Namespace, scope.Old.Plan)
@@ -66,8 +71,10 @@ func oldRecordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
 	if problem == "" {
 		return failure(err)
 	}
-	return refusal(v1beta1.ReasonUnrecoverable,
-		"%s; nothing was fenced. Bring the newer record back, or run refloat drill %s -n %s", problem, plan.Name, plan.Namespace)
+	fault := recovery.Faultf(v1beta1.ReasonUnrecoverable, "Cluster %s was not deleted: %s", s.Previous.Name, problem)
+	return failure(fault.WithRemedy(
+		fmt.Sprintf("bring the newer record back, or test the plan again: refloat drill %s -n %s", plan.Name, plan.Namespace),
+		"or delete the cluster anyway with --override unrecoverable --reason …"))
 }
 
 // missingTest returns a sentence if no record has the last rebuild, drill or failover in the status of a plan.

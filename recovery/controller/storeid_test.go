@@ -420,14 +420,21 @@ func TestRecordOfAnActiveStandby(t *testing.T) {
 		w.must(w.store.Store.Delete(t.Context(), recordOf("spare")))
 		clear(w.deletes)
 		failBack(w, "back")
-		w.failsWith("back", v1beta1.ReasonUnrecoverable, "ClusterRecord spare lacks run over", "refloat drill other")
-		if len(w.deletes) > 0 {
-			t.Errorf("it deleted %v", w.deletes)
+		refused := w.turnedDown("back", v1beta1.ReasonUnrecoverable, "ClusterRecord spare lacks run over")
+		if remedy := fmt.Sprint(refused.Status.Failure.Remedy); !strings.Contains(remedy, "refloat drill other") {
+			t.Errorf("the remedy is %s", remedy)
 		}
 		w.requestFor("other", "drill", v1beta1.OperationDrill)
 		w.succeeds("drill")
 		failBack(w, "again")
 		w.succeeds("again")
+	})
+	t.Run("deleted before a failback with an override", func(t *testing.T) {
+		w := afterFailover(t)
+		w.must(w.store.Store.Delete(t.Context(), recordOf("spare")))
+		failBack(w, "back")
+		w.revise("back", func(s *v1beta1.RecoveryRunSpec) { s.Overrides = []v1beta1.Override{v1beta1.OverrideUnrecoverable} })
+		w.succeeds("back")
 	})
 	t.Run("deleted after a failback", func(t *testing.T) {
 		w := afterFailover(t)
@@ -437,6 +444,12 @@ func TestRecordOfAnActiveStandby(t *testing.T) {
 		if v := w.checked("other"); len(v.Blocking()) > 0 || !strings.Contains(fmt.Sprint(v.Findings), "lacks run over") {
 			t.Errorf("refloat check found %v, want a warning about the record", v.Findings)
 		}
+		clear(w.deletes)
+		w.requestRun("graceful", v1beta1.OperationFailover)
+		w.revise("graceful", func(s *v1beta1.RecoveryRunSpec) { s.Expect.State = v1beta1.ExpectAlive })
+		w.turnedDown("graceful", v1beta1.ReasonUnrecoverable, "ClusterRecord spare lacks run over")
+		w.requestRun("outage", v1beta1.OperationFailover)
+		w.succeeds("outage")
 	})
 	t.Run("intact after a failed rebuild", func(t *testing.T) {
 		w := afterFailover(t)
