@@ -8,7 +8,7 @@ import (
 	"github.com/go-logr/zapr"
 	"go.uber.org/zap"
 	"k8s.io/klog/v2"
-	ctrl "sigs.k8s.io/controller-runtime"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 )
 
 // Setup returns a logger that writes JSON lines to stderr, and makes the Kubernetes libraries use it.
@@ -24,7 +24,7 @@ func Setup(verbose bool) (logr.Logger, error) {
 		return logr.Logger{}, fmt.Errorf("set up the log: %w", err)
 	}
 	log := zapr.NewLogger(z)
-	ctrl.SetLogger(log)
+	ctrllog.SetLogger(log)
 	klog.SetLogger(log)
 	return log, nil
 }

@@ -19,7 +19,6 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/secret"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -254,6 +253,12 @@ func unready(config *rest.Config, what string, err error) error {
 // failedCheck matches one failed check in the answer of /readyz.
 var failedCheck = regexp.MustCompile(`\[-\][\w/.-]+`)
 
+// saysReady stands in for IsNodeReady of Cluster API. Its package imports all informers of client-go, which the linker would
+// have to load for the tests of every package above this one.
+func saysReady(c corev1.NodeCondition) bool {
+	return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
+}
+
 func readyNodes(ctx context.Context, access kubernetes.Interface, enough int) (ready int, notReady string, err error) {
 	next := ""
 	for ready < enough {
@@ -262,7 +267,7 @@ func readyNodes(ctx context.Context, access kubernetes.Interface, enough int) (r
 			return 0, "", err
 		}
 		for i := range page.Items {
-			if util.IsNodeReady(&page.Items[i]) {
+			if slices.ContainsFunc(page.Items[i].Status.Conditions, saysReady) {
 				ready++
 			} else if notReady == "" {
 				notReady = whyNotReady(&page.Items[i])
