@@ -35,9 +35,11 @@ type Input struct {
 	ConfigMaps []corev1.ConfigMap
 	// Calendar replaces the calendar of each schedule. It can be nil.
 	Calendar *calendar.Calendar
+	// Ignored has the apiVersion and kind of each other document of a file.
+	Ignored []string
 }
 
-// ReadFile decodes YAML documents as strictly as an API server, and ignores kinds that a simulation does not need.
+// ReadFile decodes YAML documents with the kinds that a simulation needs, and refuses their unknown fields.
 // The name is for messages.
 func ReadFile(name string, content []byte) (*Input, error) {
 	in := &Input{}
@@ -80,9 +82,13 @@ func (in *Input) add(document []byte) error {
 	if kind.Group == v1beta1.GroupVersion.Group && kind.Version != v1beta1.GroupVersion.Version {
 		return fmt.Errorf("apiVersion is %s, but must be %s", meta.APIVersion, v1beta1.GroupVersion)
 	}
-	if meta.Kind == "" && !yamldoc.OnlyComments(document) {
+	if yamldoc.OnlyComments(document) {
+		return nil
+	}
+	if meta.Kind == "" {
 		return errors.New("kind is missing")
 	}
+	in.Ignored = append(in.Ignored, meta.APIVersion+" "+meta.Kind)
 	return nil
 }
 

@@ -60,7 +60,8 @@ var Credentials = regexp.MustCompile(`^(?i:https?|file|oci)://[^/?#]*@|^(?i:ssh)
 func checkValues(at string, value any, schema apiextensionsv1.JSONSchemaProps) error {
 	switch value := value.(type) {
 	case string:
-		if Credentials.MatchString(value) {
+		freeText := strings.HasSuffix(at, ".reason") // it can begin with an image such as postgres:16@sha256:…
+		if !freeText && Credentials.MatchString(value) {
 			return fmt.Errorf("%s must not contain credentials. Put them into a Secret and set secretRef", at)
 		}
 		var allowed []string

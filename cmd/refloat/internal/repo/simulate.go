@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/internal/helper"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 	"github.com/refloat-dev/refloat/schedules/simulation"
@@ -123,6 +125,9 @@ func (o *simulateOptions) read(ctx context.Context, env cli.Env, args []string) 
 	if err != nil {
 		return nil, cli.BadInput(err)
 	}
+	if len(in.Ignored) > 0 {
+		env.Say("warning: the simulation ignores these kinds in %s: %s", o.file, strings.Join(text.Distinct(in.Ignored), ", "))
+	}
 	all, err := o.compile(env, in)
 	if err != nil {
 		return nil, cli.UsageError("%s: %w", o.file, err)
@@ -196,18 +201,18 @@ func (o *simulateOptions) simulate(env cli.Env, in []simulation.Schedule, now ti
 }
 
 // instant parses a date, a local time or a time with an offset.
-func instant(text string, zone *time.Location, now time.Time) (time.Time, error) {
-	if text == "" {
+func instant(value string, zone *time.Location, now time.Time) (time.Time, error) {
+	if value == "" {
 		return now.In(zone).Truncate(time.Second), nil
 	}
 	for _, layout := range []string{"2006-01-02", "2006-01-02T15:04", "2006-01-02T15:04:05"} {
-		if at, err := time.ParseInLocation(layout, text, zone); err == nil {
+		if at, err := time.ParseInLocation(layout, value, zone); err == nil {
 			return at, nil
 		}
 	}
-	at, err := time.Parse(time.RFC3339, text)
+	at, err := time.Parse(time.RFC3339, value)
 	if err != nil {
-		return at, fmt.Errorf("%q: write it as 2026-03-01, 2026-03-01T12:00 or 2026-03-01T12:00:00Z", text)
+		return at, fmt.Errorf("%q: write it as 2026-03-01, 2026-03-01T12:00 or 2026-03-01T12:00:00Z", value)
 	}
 	return at.In(zone), nil
 }
