@@ -3,16 +3,11 @@
 package deploy
 
 import (
-	"bufio"
-	"bytes"
 	"embed"
-	"errors"
-	"fmt"
-	"io"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
-	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
 
 // Service accounts. The controller runs as the first one, which can only impersonate the others.
@@ -44,27 +39,5 @@ func GitOps() ([]*unstructured.Unstructured, error) {
 }
 
 func decoded(names ...string) ([]*unstructured.Unstructured, error) {
-	var all []*unstructured.Unstructured
-	for _, name := range names {
-		raw, err := files.ReadFile(name)
-		if err != nil {
-			return nil, fmt.Errorf("read embedded %s: %w", name, err)
-		}
-		documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(raw)))
-		for {
-			document, err := documents.Read()
-			if errors.Is(err, io.EOF) {
-				break
-			}
-			if err != nil {
-				return nil, fmt.Errorf("read embedded %s: %w", name, err)
-			}
-			u := &unstructured.Unstructured{}
-			if err := yaml.UnmarshalStrict(document, &u.Object); err != nil {
-				return nil, fmt.Errorf("decode embedded %s: %w", name, err)
-			}
-			all = append(all, u)
-		}
-	}
-	return all, nil
+	return yamldoc.ReadAll[unstructured.Unstructured](files, names...)
 }

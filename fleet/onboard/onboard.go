@@ -252,13 +252,7 @@ func (i *Importer) fetch(ctx context.Context, src v1beta1.GitSource) (*source.Sn
 	key := fmt.Sprint(src.URL, src.Ref)
 	if i.fetched[key] == nil {
 		i.fetched[key] = sync.OnceValues(func() (*source.Snapshot, error) {
-			return source.Fetch(ctx, source.Options{
-				URL:    src.URL,
-				Branch: src.Ref.Branch,
-				Tag:    src.Ref.Tag,
-				SemVer: src.Ref.SemVer,
-				Commit: src.Ref.Commit,
-			})
+			return source.Fetch(ctx, engine.SourceOptions(src, engine.Access{}))
 		})
 	}
 	return i.fetched[key]()

@@ -4,6 +4,7 @@ package nested
 
 import (
 	"encoding/json"
+	"fmt"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
@@ -45,22 +46,17 @@ func Int(m map[string]any, fallback int64, path ...string) int64 {
 
 // Maps reads a list of maps and skips other elements.
 func Maps(m map[string]any, path ...string) []map[string]any {
-	elements, _ := Field(m, path...).([]any)
-	out := make([]map[string]any, 0, len(elements))
-	for _, e := range elements {
-		if v, ok := e.(map[string]any); ok {
-			out = append(out, v)
-		}
-	}
-	return out
+	return elements[map[string]any](m, path)
 }
 
 // Strings reads a list of strings and skips other elements.
-func Strings(m map[string]any, path ...string) []string {
-	elements, _ := Field(m, path...).([]any)
-	out := make([]string, 0, len(elements))
-	for _, e := range elements {
-		if v, ok := e.(string); ok {
+func Strings(m map[string]any, path ...string) []string { return elements[string](m, path) }
+
+func elements[T any](m map[string]any, path []string) []T {
+	all, _ := Field(m, path...).([]any)
+	out := make([]T, 0, len(all))
+	for _, e := range all {
+		if v, ok := e.(T); ok {
 			out = append(out, v)
 		}
 	}
@@ -90,19 +86,29 @@ func Decode(value, into any) error {
 
 // ConvertLeaves returns a deep copy of a tree of maps and lists, in which all other values are converted.
 func ConvertLeaves(tree any, convert func(any) any) any {
+	converted, _ := MapLeaves(tree, func(leaf any) (any, error) { return convert(leaf), nil })
+	return converted
+}
+
+// MapLeaves returns a copy of a tree of maps and lists in which all other values are replaced.
+func MapLeaves(tree any, replace func(any) (any, error)) (_ any, err error) {
 	switch node := tree.(type) {
 	case map[string]any:
 		out := make(map[string]any, len(node))
 		for key, child := range node {
-			out[key] = ConvertLeaves(child, convert)
+			if out[key], err = MapLeaves(child, replace); err != nil {
+				return nil, fmt.Errorf("%s: %w", key, err)
+			}
 		}
-		return out
+		return out, nil
 	case []any:
 		out := make([]any, len(node))
 		for i, child := range node {
-			out[i] = ConvertLeaves(child, convert)
+			if out[i], err = MapLeaves(child, replace); err != nil {
+				return nil, err
+			}
 		}
-		return out
+		return out, nil
 	}
-	return convert(tree)
+	return replace(tree)
 }

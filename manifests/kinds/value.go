@@ -87,29 +87,6 @@ func expressionOf(leaf any) any {
 	})}
 }
 
-// mapLeaves returns a copy of a tree of maps and lists in which all other values are replaced.
-func mapLeaves(tree any, replace func(any) (any, error)) (_ any, err error) {
-	switch node := tree.(type) {
-	case map[string]any:
-		out := make(map[string]any, len(node))
-		for key, child := range node {
-			if out[key], err = mapLeaves(child, replace); err != nil {
-				return nil, fmt.Errorf("%s: %w", key, err)
-			}
-		}
-		return out, nil
-	case []any:
-		out := make([]any, len(node))
-		for i, child := range node {
-			if out[i], err = mapLeaves(child, replace); err != nil {
-				return nil, err
-			}
-		}
-		return out, nil
-	}
-	return replace(tree)
-}
-
 // Given reports whether the file has the value.
 func (v Value) Given() bool { return v.tree != nil }
 
@@ -119,7 +96,7 @@ func (v Value) Into(destination any, variables map[string]any) error {
 	if !v.Given() {
 		return nil
 	}
-	tree, err := mapLeaves(v.tree, func(leaf any) (any, error) {
+	tree, err := nested.MapLeaves(v.tree, func(leaf any) (any, error) {
 		e, isExpression := leaf.(*expression)
 		if !isExpression {
 			return leaf, nil
@@ -157,7 +134,7 @@ func validValues(values []Value, variables []string) error {
 		return err
 	}
 	for _, v := range values {
-		_, invalid := mapLeaves(v.tree, func(leaf any) (any, error) {
+		_, invalid := nested.MapLeaves(v.tree, func(leaf any) (any, error) {
 			if e, isExpression := leaf.(*expression); isExpression {
 				_, issues := env.Compile(e.text)
 				return nil, issues.Err()

@@ -140,13 +140,7 @@ func runsAmong(
 		ctrl.LoggerFrom(ctx).Error(err, "list runs from the cache")
 		return nil
 	}
-	var requests []reconcile.Request
-	for i := range all.Items {
-		if matches(&all.Items[i]) {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&all.Items[i])})
-		}
-	}
-	return requests
+	return ctrlopts.Requests(all.Items, matches)
 }
 
 // editedOrGone selects objects that were changed or deleted. New ones do not matter: at its

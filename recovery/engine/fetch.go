@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -28,20 +29,10 @@ func (e *engine) fetchOptions(request RenderRequest) source.Options {
 // fetchOptions returns the options to fetch a request's source. Each namespace has its own cache,
 // so that it cannot read what only another one has credentials for.
 func fetchOptions(request RenderRequest, cacheDir string, now func() time.Time) source.Options {
-	src := request.Source
-	o := source.Options{
-		URL: src.URL, Branch: src.Ref.Branch, Tag: src.Ref.Tag, SemVer: src.Ref.SemVer, Commit: src.Ref.Commit,
-		Auth: request.Access.Auth, Verify: request.Access.Verify, Submodules: src.Submodules, Now: now,
-	}
+	o := SourceOptions(request.Source, request.Access)
+	o.Now = now
 	if cacheDir != "" {
 		o.CacheDir = filepath.Join(cacheDir, request.Namespace)
-	}
-	for i, m := range src.Mirrors {
-		mirror := source.Mirror{URL: m.URL}
-		if i < len(request.Access.Mirrors) {
-			mirror.Auth = request.Access.Mirrors[i]
-		}
-		o.Mirrors = append(o.Mirrors, mirror)
 	}
 	if request.Commit != "" {
 		// The reference stays: a tag's signature is checked again for the pinned commit.
@@ -66,4 +57,20 @@ func bounded(s string, limit int) string {
 		return s
 	}
 	return strings.ToValidUTF8(s[:limit], "")
+}
+
+// SourceOptions returns the options that fetch the commit of a plan's source.
+func SourceOptions(src v1beta1.GitSource, access Access) source.Options {
+	o := source.Options{
+		URL: src.URL, Branch: src.Ref.Branch, Tag: src.Ref.Tag, SemVer: src.Ref.SemVer, Commit: src.Ref.Commit,
+		Auth: access.Auth, Verify: access.Verify, Submodules: src.Submodules,
+	}
+	for i, m := range src.Mirrors {
+		mirror := source.Mirror{URL: m.URL}
+		if i < len(access.Mirrors) {
+			mirror.Auth = access.Mirrors[i]
+		}
+		o.Mirrors = append(o.Mirrors, mirror)
+	}
+	return o
 }

@@ -117,11 +117,8 @@ func schedulesOfHold(cached client.Reader, system string) handler.MapFunc {
 }
 
 func plansOfHold(cached client.Reader, system string) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
-		for _, plan := range heldPlans(ctx, cached, o.(*v1beta1.Hold), system) {
-			requests = append(requests, requestFor(plan.Namespace, plan.Name))
-		}
-		return requests
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		return ctrlopts.Requests(heldPlans(ctx, cached, o.(*v1beta1.Hold), system), nil)
 	}
 }
 
@@ -141,15 +138,12 @@ func heldPlans(ctx context.Context, cached client.Reader, hold *v1beta1.Hold, sy
 }
 
 func plansOfRecord(cached client.Reader) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		plans, err := plansOfCluster(ctx, cached, o.GetNamespace(), o.GetName())
 		if err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "cannot read the cache")
 		}
-		for i := range plans {
-			requests = append(requests, requestFor(o.GetNamespace(), plans[i].Name))
-		}
-		return requests
+		return ctrlopts.Requests(plans, nil)
 	}
 }
 

@@ -1,20 +1,16 @@
 package simulation
 
 import (
-	"bufio"
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -43,18 +39,8 @@ type Input struct {
 // The name is for messages.
 func ReadFile(name string, content []byte) (*Input, error) {
 	in := &Input{}
-	documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content)))
-	for n := 1; ; n++ {
-		document, err := documents.Read()
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		if err == nil {
-			err = in.add(document)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("%s, document %d: %w", name, n, yamldoc.Explain(err))
-		}
+	if n, err := yamldoc.Each(content, in.add); err != nil {
+		return nil, fmt.Errorf("%s, document %d: %w", name, n, yamldoc.Explain(err))
 	}
 	if len(in.Schedules) == 0 {
 		return nil, fmt.Errorf("no RecoverySchedule found in %s", name)
@@ -81,9 +67,6 @@ func (in *Input) add(document []byte) error {
 	}
 	if kind.Group == v1beta1.GroupVersion.Group && kind.Version != v1beta1.GroupVersion.Version {
 		return fmt.Errorf("apiVersion is %s, but must be %s", meta.APIVersion, v1beta1.GroupVersion)
-	}
-	if yamldoc.OnlyComments(document) {
-		return nil
 	}
 	if meta.Kind == "" {
 		return errors.New("kind is missing")

@@ -25,7 +25,7 @@ func Sandbox(work string) string { return filepath.Join(work, "sandbox") }
 // Call release to stop its sandbox and delete it, also after ctx has ended. say receives the
 // messages for the user.
 func Create(ctx context.Context, say func(string, ...any)) (work string, release func() error, err error) {
-	removeAbandoned(ctx, say)
+	filelock.RemoveAbandoned(prefix, "refloat try or refloat demo", say, func(work string) error { return remove(ctx, say, work) })
 	if work, err = os.MkdirTemp("", prefix); err != nil {
 		return "", nil, fmt.Errorf("create a temporary directory: %w. Check TMPDIR", err)
 	}
@@ -77,17 +77,4 @@ func WhileClaimed(ctx context.Context, say func(string, ...any), work string, su
 		return errors.Join(remove(ctx, say, work), claim.Release())
 	}
 	return err
-}
-
-// removeAbandoned removes the sandboxes and the bootstrap Secrets of calls that were killed.
-func removeAbandoned(ctx context.Context, say func(string, ...any)) {
-	found, _ := filepath.Glob(filepath.Join(os.TempDir(), prefix+"*"))
-	for _, work := range found {
-		if claim := filelock.Abandoned(work); claim != nil {
-			say("removing %s, which an earlier refloat try or refloat demo left", work)
-			if err := errors.Join(remove(ctx, say, work), claim.Release()); err != nil {
-				say("warning: %v", err)
-			}
-		}
-	}
 }

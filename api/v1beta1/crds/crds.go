@@ -7,7 +7,8 @@ import (
 	"fmt"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
 
 //go:embed refloat.dev_*.yaml
@@ -15,23 +16,7 @@ var files embed.FS
 
 // All returns all definitions, freshly decoded, in the order of their file names.
 func All() ([]*apiextensionsv1.CustomResourceDefinition, error) {
-	entries, err := files.ReadDir(".")
-	if err != nil {
-		return nil, fmt.Errorf("list embedded definitions: %w", err)
-	}
-	all := make([]*apiextensionsv1.CustomResourceDefinition, 0, len(entries))
-	for _, entry := range entries {
-		raw, err := files.ReadFile(entry.Name())
-		if err != nil {
-			return nil, fmt.Errorf("read embedded %s: %w", entry.Name(), err)
-		}
-		crd := &apiextensionsv1.CustomResourceDefinition{}
-		if err := yaml.UnmarshalStrict(raw, crd); err != nil {
-			return nil, fmt.Errorf("decode embedded %s: %w", entry.Name(), err)
-		}
-		all = append(all, crd)
-	}
-	return all, nil
+	return yamldoc.ReadAll[apiextensionsv1.CustomResourceDefinition](files, "*.yaml")
 }
 
 // SpecOf returns the schema of the spec of a kind.

@@ -48,7 +48,8 @@ func planeIn(work string) string { return filepath.Join(work, "plane") }
 
 // Start starts the cluster with Refloat's admission policies. Call Remove, also after an error.
 func (p *Plane) Start(ctx context.Context, say func(string, ...any), version string) error {
-	removeAbandoned(ctx, say)
+	// A drill can end together with its cleaner, for example in a reboot.
+	filelock.RemoveAbandoned(prefix, "drill", say, func(work string) error { return (&Plane{work: work}).Remove(ctx) })
 	binaries, err := assets.Get(ctx, assets.Options{
 		Version: version, From: assets.Official(), Only: []assets.Name{assets.Kubernetes},
 		Progress: func(line string) { say("  %s", line) },
@@ -164,20 +165,6 @@ func (p *Plane) Remove(ctx context.Context) error {
 		return fmt.Errorf("remove %s, which can have decrypted Secrets: %w", p.work, err)
 	}
 	return nil
-}
-
-// removeAbandoned removes the files of drills that ended together with their cleaner, for
-// example in a reboot.
-func removeAbandoned(ctx context.Context, say func(string, ...any)) {
-	found, _ := filepath.Glob(filepath.Join(os.TempDir(), prefix+"*"))
-	for _, work := range found {
-		if claim := filelock.Abandoned(work); claim != nil {
-			say("removing %s, which an earlier drill left", work)
-			if err := (&Plane{work: work, claim: claim}).Remove(ctx); err != nil {
-				say("warning: %v", err)
-			}
-		}
-	}
 }
 
 // Clean waits until the process that claimed the directory of a Plane has ended, and removes the

@@ -27,7 +27,7 @@ func TestRemovesOnlyAbandonedFiles(t *testing.T) {
 	defer claim.Release()
 	_, ended := claimed("ended")
 	ended.Release()
-	removeAbandoned(t.Context(), t.Logf)
+	filelock.RemoveAbandoned(prefix, "drill", t.Logf, os.RemoveAll)
 	if left, _ := filepath.Glob(filepath.Join(os.TempDir(), "*")); !slices.Equal(left, []string{running}) {
 		t.Errorf("left %v, want only %s", left, running)
 	}

@@ -29,16 +29,26 @@ func (e *Expander) other(ctx context.Context, r *reader, field string, id manife
 	if err != nil {
 		return nil, r.notFetched(field, id, spec, err)
 	}
-	ignore := ptr.Deref(spec.Ignore, "")
-	key := fmt.Sprintf("git\x00%s\x00%s\x00%v\x00%s\x00%v", url, snap.Commit, request.Submodules, ignore, spec.SparseCheckout)
-	if t := e.trees[key]; t != nil {
-		return t, nil
+	key := fmt.Sprintf("git\x00%s\x00%s\x00%v", url, snap.Commit, request.Submodules)
+	whole := sourceTree{files: snap.FS, where: url, commit: snap.Commit, prefix: fmt.Sprintf("%s@%.12s:", url, snap.Commit)}
+	return e.partOf(r, field, id, spec, key, whole)
+}
+
+// partOf returns the files of a commit that a GitRepository selects. key identifies the commit.
+func (e *Expander) partOf(r *reader, field string, id manifests.ID, spec gitSpec, key string, t sourceTree) (*sourceTree, error) {
+	key += fmt.Sprintf("\x00%q\x00%q", ptr.Deref(spec.Ignore, ""), spec.SparseCheckout)
+	if known := e.trees[key]; known != nil {
+		return known, nil
 	}
-	files, err := filtered(snap.FS, spec.Ignore, spec.SparseCheckout)
-	if err != nil {
+	var err error
+	if t.files, err = filtered(t.files, spec.Ignore, spec.SparseCheckout); err != nil {
 		return nil, r.faultf(field, "names %s, whose files cannot be listed: %w", id, err)
 	}
-	return e.keep(key, &sourceTree{files: files, where: url, commit: snap.Commit, prefix: fmt.Sprintf("%s@%.12s:", url, snap.Commit)}), nil
+	if e.trees == nil {
+		e.trees = map[string]*sourceTree{}
+	}
+	e.trees[key] = &t
+	return &t, nil
 }
 
 // gitRequest converts a GitRepository to a request. It is sent each time, so that no source gets a

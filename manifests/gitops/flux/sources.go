@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -171,24 +170,8 @@ func (e *Expander) sameRef(ref gitRef) bool {
 
 // own returns the files of the snapshot that source-controller would archive.
 func (e *Expander) own(r *reader, spec gitSpec, id manifests.ID) (*sourceTree, error) {
-	ignore := ptr.Deref(spec.Ignore, "")
-	key := "own\x00" + ignore + "\x00" + strings.Join(spec.SparseCheckout, "\x00")
-	if t := e.trees[key]; t != nil {
-		return t, nil
-	}
-	files, err := filtered(e.Snapshot.FS, spec.Ignore, spec.SparseCheckout)
-	if err != nil {
-		return nil, r.faultf("spec.sourceRef", "names %s, whose files cannot be listed: %w", id, err)
-	}
-	return e.keep(key, &sourceTree{files: files, where: "this repository", commit: e.Snapshot.Commit, own: true}), nil
-}
-
-func (e *Expander) keep(key string, t *sourceTree) *sourceTree {
-	if e.trees == nil {
-		e.trees = map[string]*sourceTree{}
-	}
-	e.trees[key] = t
-	return t
+	whole := sourceTree{files: e.Snapshot.FS, where: "this repository", commit: e.Snapshot.Commit, own: true}
+	return e.partOf(r, "spec.sourceRef", id, spec, "own", whole)
 }
 
 // credentials returns the data of a Secret in the namespace of a source.

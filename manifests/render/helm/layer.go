@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/Masterminds/semver/v3"
 	ocidigest "github.com/opencontainers/go-digest"
@@ -187,17 +186,8 @@ func newest(text, filter string) (func(tags []string) string, error) {
 		return nil, invalidf("%q is not a regular expression", printable(filter))
 	}
 	return func(tags []string) string {
-		var best *semver.Version
-		chosen := ""
-		for _, tag := range tags {
-			v, err := semver.StrictNewVersion(strings.TrimPrefix(tag, "v"))
-			if err != nil || !matches.MatchString(tag) || !within.Check(v) {
-				continue
-			}
-			if best == nil || v.GreaterThan(best) || v.Equal(best) && tag > chosen {
-				best, chosen = v, tag
-			}
-		}
-		return chosen
+		tags = slices.DeleteFunc(slices.Sorted(slices.Values(tags)), func(tag string) bool { return !isExact(tag) || !matches.MatchString(tag) })
+		slices.Reverse(tags) // of equal versions, the last tag wins
+		return highest(tags, within)
 	}, nil
 }

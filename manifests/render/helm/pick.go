@@ -20,8 +20,13 @@ func pick(versions []string, want string) (string, bool, error) {
 	if err != nil {
 		return "", false, invalidf("%q is neither a version nor a version range", printable(want))
 	}
+	chosen := highest(versions, inRange)
+	return chosen, chosen != "", nil
+}
+
+// highest returns the first of the highest versions in a range; empty if there is none.
+func highest(versions []string, inRange *semver.Constraints) (chosen string) {
 	var best *semver.Version
-	chosen := ""
 	for _, text := range versions {
 		v, err := semver.NewVersion(text)
 		if err != nil || !inRange.Check(v) {
@@ -31,7 +36,7 @@ func pick(versions []string, want string) (string, bool, error) {
 			best, chosen = v, text
 		}
 	}
-	return chosen, best != nil, nil
+	return chosen
 }
 
 // shownNear limits how many names or versions a message suggests.

@@ -1,17 +1,15 @@
 package clusterapi
 
 import (
-	"bytes"
 	"embed"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/yaml"
+
+	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
 
 //go:embed components
@@ -45,27 +43,21 @@ func (c Controller) Definitions(w Webhook) ([]*apiextensionsv1.CustomResourceDef
 func (c Controller) read() (components, error) {
 	var all components
 	content, err := files.ReadFile("components/" + string(c.Name) + ".yaml")
-	documents := yaml.NewYAMLOrJSONDecoder(bytes.NewReader(content), 4096)
-	for err == nil {
-		var raw json.RawMessage
-		if err = documents.Decode(&raw); err == nil && len(raw) > 0 {
-			err = all.add(raw)
-		}
+	if err == nil {
+		_, err = yamldoc.Each(content, all.add)
 	}
-	if errors.Is(err, io.EOF) {
-		return all, nil
+	if err != nil {
+		return all, fmt.Errorf("read the embedded manifests of %s: %w", c.Name, err)
 	}
-	return all, fmt.Errorf("read the embedded manifests of %s: %w", c.Name, err)
+	return all, nil
 }
 
-func (c *components) add(raw json.RawMessage) error {
+func (c *components) add(raw []byte) error {
 	var meta metav1.TypeMeta
 	if err := yaml.Unmarshal(raw, &meta); err != nil {
 		return err
 	}
 	switch meta.Kind {
-	case "":
-		return nil
 	case "CustomResourceDefinition":
 		return decodeInto(raw, &c.definitions)
 	case "MutatingWebhookConfiguration":
@@ -77,7 +69,7 @@ func (c *components) add(raw json.RawMessage) error {
 	}
 }
 
-func decodeInto[T any](raw json.RawMessage, list *[]*T) error {
+func decodeInto[T any](raw []byte, list *[]*T) error {
 	object := new(T)
 	if err := yaml.UnmarshalStrict(raw, object); err != nil {
 		return err

@@ -2,7 +2,6 @@ package controllers
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -12,8 +11,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/cluster-api/util/patch"
-	"sigs.k8s.io/cluster-api/util/paused"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -33,7 +30,7 @@ type clusterReconciler struct {
 }
 
 // Reconcile reconciles one LocalCluster.
-func (r *clusterReconciler) Reconcile(ctx context.Context, request reconcile.Request) (_ reconcile.Result, reterr error) {
+func (r *clusterReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	local := &infrav1.LocalCluster{}
 	if err := r.client.Get(ctx, request.NamespacedName, local); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
@@ -49,23 +46,13 @@ func (r *clusterReconciler) Reconcile(ctx context.Context, request reconcile.Req
 	if taken, err := takeOn(ctx, r.client, local, infrav1.ClusterFinalizer, runsContainers(local), nil); err != nil || taken {
 		return reconcile.Result{}, err
 	}
-	if stop, requeue, err := paused.EnsurePausedCondition(ctx, r.direct, cluster, local); err != nil || stop || requeue {
-		return reconcile.Result{}, err
-	}
-	helper, err := patch.NewHelper(local, r.direct)
-	if err != nil {
-		return reconcile.Result{}, fmt.Errorf("prepare the update of LocalCluster %s: %w", request, err)
-	}
-	defer func() {
-		reterr = errors.Join(reterr, helper.Patch(ctx, local, patch.WithStatusObservedGeneration{},
-			patch.WithOwnedConditions{Conditions: []string{
-				infrav1.ReadyCondition, infrav1.NodesReadyCondition, clusterv1.PausedCondition,
-			}}))
-	}()
-	if !local.DeletionTimestamp.IsZero() {
-		return reconcile.Result{}, r.delete(ctx, local, key)
-	}
-	return reconcile.Result{}, r.normal(ctx, local, cluster, key)
+	owns := []string{infrav1.ReadyCondition, infrav1.NodesReadyCondition}
+	return unlessPaused(ctx, r.direct, cluster, local, owns, func() (reconcile.Result, error) {
+		if !local.DeletionTimestamp.IsZero() {
+			return reconcile.Result{}, r.delete(ctx, local, key)
+		}
+		return reconcile.Result{}, r.normal(ctx, local, cluster, key)
+	})
 }
 
 func (r *clusterReconciler) normal(

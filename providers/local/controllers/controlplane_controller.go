@@ -3,7 +3,6 @@ package controllers
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -12,8 +11,6 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/cluster-api/util/patch"
-	"sigs.k8s.io/cluster-api/util/paused"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -46,7 +43,7 @@ type controlPlaneReconciler struct {
 }
 
 // Reconcile reconciles one LocalControlPlane.
-func (r *controlPlaneReconciler) Reconcile(ctx context.Context, request reconcile.Request) (_ reconcile.Result, reterr error) {
+func (r *controlPlaneReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	controlPlane := &controlplanev1.LocalControlPlane{}
 	if err := r.client.Get(ctx, request.NamespacedName, controlPlane); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
@@ -73,24 +70,15 @@ func (r *controlPlaneReconciler) Reconcile(ctx context.Context, request reconcil
 	if err != nil || taken {
 		return reconcile.Result{}, err
 	}
-	if stop, requeue, err := paused.EnsurePausedCondition(ctx, r.direct, cluster, controlPlane); err != nil || stop || requeue {
-		return reconcile.Result{}, err
+	owns := []string{
+		controlplanev1.AvailableCondition, controlplanev1.CertificatesAvailableCondition, controlplanev1.KubeconfigAvailableCondition,
 	}
-	helper, err := patch.NewHelper(controlPlane, r.direct)
-	if err != nil {
-		return reconcile.Result{}, fmt.Errorf("prepare the update of LocalControlPlane %s: %w", request, err)
-	}
-	defer func() {
-		reterr = errors.Join(reterr, helper.Patch(ctx, controlPlane, patch.WithStatusObservedGeneration{},
-			patch.WithOwnedConditions{Conditions: []string{
-				controlplanev1.AvailableCondition, controlplanev1.CertificatesAvailableCondition,
-				controlplanev1.KubeconfigAvailableCondition, clusterv1.PausedCondition,
-			}}))
-	}()
-	if !controlPlane.DeletionTimestamp.IsZero() {
-		return reconcile.Result{}, r.delete(ctx, controlPlane, key)
-	}
-	return r.normal(ctx, controlPlane, endpointOf(cluster, local), runsContainers(local), key)
+	return unlessPaused(ctx, r.direct, cluster, controlPlane, owns, func() (reconcile.Result, error) {
+		if !controlPlane.DeletionTimestamp.IsZero() {
+			return reconcile.Result{}, r.delete(ctx, controlPlane, key)
+		}
+		return r.normal(ctx, controlPlane, endpointOf(cluster, local), runsContainers(local), key)
+	})
 }
 
 func (r *controlPlaneReconciler) normal(

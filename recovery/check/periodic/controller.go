@@ -124,7 +124,7 @@ func (r *Reconciler) debounced() handler.EventHandler {
 
 // affectedBy maps a plan to those whose status.active can change with it. The primaries of a standby have its name, which
 // may be new. A renamed primary gets that status only when its former plan is deleted.
-func (r *Reconciler) affectedBy(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+func (r *Reconciler) affectedBy(ctx context.Context, o client.Object) []reconcile.Request {
 	changed, plans := o.(*v1beta1.RecoveryPlan), &v1beta1.RecoveryPlanList{}
 	options := []client.ListOption{client.InNamespace(changed.Namespace), client.UnsafeDisableDeepCopy}
 	failedOver := changed.Status.Active != nil
@@ -132,14 +132,11 @@ func (r *Reconciler) affectedBy(ctx context.Context, o client.Object) (requests 
 		options = append(options, queue.PlansLinked())
 	}
 	_ = r.news.plans.List(ctx, plans, options...) // after an error, their next check does the same
-	for _, plan := range plans.Items {
+	return ctrlopts.Requests(plans.Items, func(plan *v1beta1.RecoveryPlan) bool {
 		primary := plan.Status.Active != nil && plan.Status.Active.Cluster == changed.Spec.Cluster.Name
 		renamed := failedOver && plan.Name != changed.Name && plan.Spec.Cluster.Name == changed.Spec.Cluster.Name
-		if primary || renamed {
-			requests = append(requests, reconcile.Request{NamespacedName: planOf(&plan)})
-		}
-	}
-	return requests
+		return primary || renamed
+	})
 }
 
 // planOf returns the key of a plan, or of the plan of a run.

@@ -192,11 +192,5 @@ func policiesWhere(
 		ctrl.LoggerFrom(ctx).Error(err, "list policies from the cache")
 		return nil
 	}
-	var requests []reconcile.Request
-	for i := range policies.Items {
-		if matches(&policies.Items[i]) {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&policies.Items[i])})
-		}
-	}
-	return requests
+	return ctrlopts.Requests(policies.Items, matches)
 }

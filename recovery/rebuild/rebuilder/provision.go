@@ -28,7 +28,7 @@ func (r *Rebuilder) create(ctx context.Context, o recovery.Observation) error {
 	if err != nil {
 		return err
 	}
-	clusters, err := r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
+	clusters, err := r.ofTarget(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -80,7 +80,7 @@ func (r *Rebuilder) clear(ctx context.Context, o recovery.Observation) error {
 	if err := r.OwnsRun(ctx, o); err != nil {
 		return err
 	}
-	clusters, err := r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
+	clusters, err := r.ofTarget(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -96,7 +96,7 @@ func (r *Rebuilder) pinTarget(ctx context.Context, o recovery.Observation, inc c
 // pinSystem pins the kube-system UID of the new cluster, unless it is that of the management
 // cluster or of another cluster.
 func (r *Rebuilder) pinSystem(ctx context.Context, o recovery.Observation) error {
-	clusters, err := r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
+	clusters, err := r.ofTarget(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -203,7 +203,7 @@ func (r *Rebuilder) identity(ctx context.Context, run *v1beta1.RecoveryRun, name
 // markApplied sets a condition that users can add to the availability gates of a Cluster, so that
 // Available also means rebuilt and verified.
 func (r *Rebuilder) markApplied(ctx context.Context, o recovery.Observation) error {
-	clusters, err := r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
+	clusters, err := r.ofTarget(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -216,7 +216,7 @@ func (r *Rebuilder) markApplied(ctx context.Context, o recovery.Observation) err
 // pinFoundTarget pins a Cluster that this run created just before a crash. Pin also starts it,
 // because Cluster API does not delete paused Clusters.
 func (r *Rebuilder) pinFoundTarget(ctx context.Context, o recovery.Observation) error {
-	clusters, err := r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
+	clusters, err := r.ofTarget(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -224,4 +224,9 @@ func (r *Rebuilder) pinFoundTarget(ctx context.Context, o recovery.Observation) 
 		return err
 	}
 	return r.pinTarget(ctx, o, o.Cluster.Incarnation)
+}
+
+// ofTarget returns the management cluster that has the run's new cluster.
+func (r *Rebuilder) ofTarget(ctx context.Context, o recovery.Observation) (*capi.Clusters, error) {
+	return r.ClustersOf(ctx, o.Scope(), o.Run.Status.Target.Name)
 }

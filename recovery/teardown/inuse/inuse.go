@@ -11,7 +11,9 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/metadata"
@@ -106,67 +108,49 @@ func Find(ctx context.Context, cluster Cluster, policy v1beta1.InUsePolicy, now 
 	return "", errors.Join(failed...)
 }
 
-// pages reads a list page by page until one page has a use, or the limit is reached.
-func (l *look) pages(
-	ctx context.Context,
-	what, labels string,
-	list func(context.Context, metav1.ListOptions) (found string, read int, next string, err error),
+type objectList interface {
+	runtime.Object
+	metav1.ListInterface
+}
+
+// search lists objects page by page, and returns the first sign of use that one has; empty if there is none.
+func search[L objectList, T any](
+	ctx context.Context, l *look, what, labels string, list func(context.Context, metav1.ListOptions) (L, error), use func(T) string,
 ) (string, error) {
 	o := metav1.ListOptions{LabelSelector: labels}
-	for {
-		if l.left <= 0 {
-			return "", errBound
-		}
+	for l.left > 0 {
 		o.Limit = int64(min(page, l.left))
-		found, read, next, err := list(ctx, o)
+		read, err := list(ctx, o)
 		if err != nil {
 			return "", fmt.Errorf("list the %s of the cluster: %w", what, err)
 		}
-		l.left -= read
-		if found != "" || next == "" {
-			return found, nil
+		items, _ := meta.ExtractList(read) // all lists of the API have items
+		l.left -= len(items)
+		for _, item := range items {
+			if found := use(item.(T)); found != "" {
+				return found, nil
+			}
 		}
-		o.Continue = next
+		if o.Continue = read.GetContinue(); o.Continue == "" {
+			return "", nil
+		}
 	}
+	return "", errBound
 }
 
 func (l *look) leases(ctx context.Context) (string, error) {
 	selector := keys.LabelInUse + "," + keys.LabelInUse + "!=false"
-	return l.pages(ctx, "leases", selector, func(ctx context.Context, o metav1.ListOptions) (string, int, string, error) {
-		list, err := l.Kube.CoordinationV1().Leases("").List(ctx, o)
-		if err != nil {
-			return "", 0, "", err
-		}
-		return first(list.Items, func(lease *coordinationv1.Lease) string { return renewed(lease, l.now) }), len(list.Items), list.Continue, nil
+	return search(ctx, l, "leases", selector, l.Kube.CoordinationV1().Leases("").List, func(lease *coordinationv1.Lease) string {
+		return renewed(lease, l.now)
 	})
 }
 
 func (l *look) jobs(ctx context.Context) (string, error) {
-	return l.pages(ctx, "jobs", "", func(ctx context.Context, o metav1.ListOptions) (string, int, string, error) {
-		list, err := l.Kube.BatchV1().Jobs("").List(ctx, o)
-		if err != nil {
-			return "", 0, "", err
-		}
-		return first(list.Items, func(job *batchv1.Job) string { return running(job, l.now) }), len(list.Items), list.Continue, nil
-	})
+	return search(ctx, l, "jobs", "", l.Kube.BatchV1().Jobs("").List, func(job *batchv1.Job) string { return running(job, l.now) })
 }
 
 func (l *look) writes(ctx context.Context, kind string, resource schema.GroupVersionResource, within time.Duration) (string, error) {
-	return l.pages(ctx, resource.Resource, "", func(ctx context.Context, o metav1.ListOptions) (string, int, string, error) {
-		list, err := l.Metadata.Resource(resource).List(ctx, o)
-		if err != nil {
-			return "", 0, "", err
-		}
-		found := first(list.Items, func(of *metav1.PartialObjectMetadata) string { return byHand(kind, of, l.now, within) })
-		return found, len(list.Items), list.Continue, nil
+	return search(ctx, l, resource.Resource, "", l.Metadata.Resource(resource).List, func(of *metav1.PartialObjectMetadata) string {
+		return byHand(kind, of, l.now, within)
 	})
-}
-
-func first[T any](items []T, use func(*T) string) string {
-	for i := range items {
-		if found := use(&items[i]); found != "" {
-			return found
-		}
-	}
-	return ""
 }

@@ -1,19 +1,15 @@
 package cli
 
 import (
-	"bufio"
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"regexp"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -55,29 +51,24 @@ func ReadPlans(file string) (plans []*v1beta1.RecoveryPlan, others []string, err
 	if err != nil {
 		return nil, nil, UsageError("read plan: %w", err)
 	}
-	documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(data)))
-	for n, at := 1, file; ; n, at = n+1, fmt.Sprintf("%s, document %d", file, n+1) {
-		document, err := documents.Read()
-		if errors.Is(err, io.EOF) {
-			break
-		}
+	n, err := yamldoc.Each(data, func(document []byte) error {
 		var kind metav1.TypeMeta // check this first, because other kinds have other fields
-		if err == nil {
-			err = yaml.Unmarshal(document, &kind)
+		if err := yaml.Unmarshal(document, &kind); err != nil {
+			return yamldoc.Explain(err)
 		}
-		switch {
-		case err != nil:
-			return nil, nil, UsageError("read plan: %s: %w", at, yamldoc.Explain(err))
-		case yamldoc.OnlyComments(document):
-		case kind.Kind != "" && kind.Kind != "RecoveryPlan":
+		if kind.Kind != "" && kind.Kind != "RecoveryPlan" {
 			others = append(others, kind.Kind)
-		default:
-			plan, err := parsePlan(document, kind)
-			if err != nil {
-				return nil, nil, UsageError("read plan: %s: %w", at, err)
-			}
-			plans = append(plans, plan)
+			return nil
 		}
+		plan, err := parsePlan(document, kind)
+		plans = append(plans, plan)
+		return err
+	})
+	if err != nil {
+		if n > 1 {
+			file += fmt.Sprint(", document ", n)
+		}
+		return nil, nil, UsageError("read plan: %s: %w", file, err)
 	}
 	others = text.Distinct(others)
 	if len(plans) == 0 {

@@ -149,14 +149,8 @@ func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) 
 		return nil, nil, cli.UsageError("plan %s needs Secret %s to read its repository, and the Secret stays in the cluster. "+
 			"Clone the repository and use --git DIR", plan.Name, secret)
 	}
-	options := source.Options{
-		URL: src.URL, Branch: src.Ref.Branch, Tag: src.Ref.Tag, SemVer: src.Ref.SemVer, Commit: src.Ref.Commit, Submodules: src.Submodules,
-	}
-	for _, m := range src.Mirrors {
-		options.Mirrors = append(options.Mirrors, source.Mirror{URL: m.URL})
-	}
-	o.own = options
-	snapshot, err := source.Fetch(ctx, options)
+	o.own = engine.SourceOptions(src, engine.Access{})
+	snapshot, err := source.Fetch(ctx, o.own)
 	if err == nil && src.Verify != nil {
 		snapshot.Warnings = append(snapshot.Warnings,
 			fmt.Sprintf("signatures are not checked, because the keys are in Secret %s of the cluster", src.Verify.SecretRef.Name))

@@ -22,6 +22,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/local/api"
+
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 )
 
 // Annotations between Kubernetes' volume controllers and a provisioner.
@@ -109,13 +111,9 @@ func claimsOfClass(c client.Client) handler.MapFunc {
 			ctrl.LoggerFrom(ctx).Error(err, "list claims of a new storage class", "class", class.GetName())
 			return nil
 		}
-		var requests []reconcile.Request
-		for i := range claims.Items {
-			if claim := &claims.Items[i]; claim.Spec.VolumeName == "" && className(claim) == class.GetName() {
-				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(claim)})
-			}
-		}
-		return requests
+		return ctrlopts.Requests(claims.Items, func(claim *corev1.PersistentVolumeClaim) bool {
+			return claim.Spec.VolumeName == "" && className(claim) == class.GetName()
+		})
 	}
 }
 
