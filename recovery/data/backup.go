@@ -43,7 +43,7 @@ func (c *Cluster) BackUp(ctx context.Context, p *Plan, o BackUpOptions) (*Record
 		return nil, c.flush(ctx, p, o)
 	}
 	if !m.Exact || m.Attempt != o.Attempt {
-		m = Memory{Exact: true, Attempt: o.Attempt, Stores: p.Stores()}
+		m = Memory{Exact: true, Attempt: o.Attempt, Stores: p.Stores(), Unrestored: m.Unrestored}
 		l, err := c.quiesce(ctx, p, o.Next)
 		if err != nil {
 			return nil, err

@@ -20,6 +20,9 @@ type Memory struct {
 	// Last is the newest last backup. Exact is true as long as nothing was written after it.
 	Last  *Record `json:"last,omitempty"`
 	Exact bool    `json:"exact,omitempty"`
+	// Unrestored are earlier last backups, the newest first, with the volumes that no cluster has got from them. A cluster
+	// from an older or a bad commit can lack a claim that the next one has again.
+	Unrestored []Backup `json:"unrestored,omitempty"`
 	// Attempt took it and ended At. Claims are the UIDs of the claims in it.
 	Attempt string      `json:"attempt,omitempty"`
 	At      time.Time   `json:"at,omitzero"`
@@ -29,6 +32,36 @@ type Memory struct {
 	// Unfilled is true if the present cluster was created for the data and has not got it. Its last backup would
 	// replace a good one.
 	Unfilled bool `json:"unfilled,omitempty"`
+}
+
+// left returns the last backups with the volumes that a restore has not got from them.
+func (m Memory) left(restored *Record) (left []Backup) {
+	pending := m.Unrestored
+	if m.Exact {
+		pending = slices.Concat(m.Last.Backups, pending)
+	}
+	for _, b := range pending {
+		for _, done := range restored.Backups {
+			if done.Source == b.Source && done.Name == b.Name {
+				b.Volumes = lacking(b.Volumes, done.Volumes)
+			}
+		}
+		left = append(left, b)
+	}
+	return left
+}
+
+// usable omits the backups that have expired, and the volumes that were restored from others and so have newer data.
+func usable(backups, restored []Backup, now time.Time) (left []Backup) {
+	for _, b := range backups {
+		for _, done := range restored {
+			b.Volumes = lacking(b.Volumes, done.Volumes)
+		}
+		if len(b.Volumes) > 0 && (b.Expires == nil || b.Expires.After(now)) {
+			left = append(left, b)
+		}
+	}
+	return left
 }
 
 // overtaken reports whether a bucket has newer data than the last backup. Then a later cluster had the data, and
@@ -93,7 +126,7 @@ func (p *Plan) choose(m Memory, found map[*source][]point, always bool) (chosen 
 		return nil, err
 	}
 	if m.Exact {
-		return p.chooseExact(m.Last, found)
+		return p.chooseExact(m, found)
 	}
 	for _, s := range p.sources {
 		always = always || m.Stores != nil || slices.ContainsFunc(found[s], func(p point) bool { return len(p.Volumes) > 0 })
@@ -122,16 +155,19 @@ func (p *Plan) CheckStores(m Memory) error {
 	return nil
 }
 
-// chooseExact returns the last backups. What they lack did not exist then, and starts empty. What the repository
-// no longer has is not restored.
-func (p *Plan) chooseExact(last *Record, found map[*source][]point) (chosen []choice, err error) {
-	for _, b := range last.Backups {
+// chooseExact returns the last backup of each volume. One that has none did not exist then, and starts empty. What the
+// repository does not have is not restored.
+func (p *Plan) chooseExact(m Memory, found map[*source][]point) (chosen []choice, err error) {
+	var newer []string
+	for i, b := range slices.Concat(m.Last.Backups, m.Unrestored) {
 		s, taken := p.source(b.Source), pointOf(b)
-		taken.Volumes = slices.DeleteFunc(slices.Clone(b.Volumes), func(k string) bool { return s == nil || !p.restores(s, k) })
-		if empty := p.wouldBeEmpty(last, b, lacking(b.Volumes, taken.Volumes)); len(empty) > 0 {
+		taken.Volumes = slices.DeleteFunc(lacking(b.Volumes, newer), func(k string) bool { return s == nil || !p.restores(s, k) })
+		empty := p.wouldBeEmpty(m.Last, b, lacking(b.Volumes, taken.Volumes))
+		if i < len(m.Last.Backups) && len(empty) > 0 {
 			return nil, failf("%s would start empty, because the repository no longer has %s as it was when it took backup %s; put it back",
 				some(empty), b.Source, b.Name)
 		}
+		newer = append(newer, b.Volumes...)
 		if len(taken.Volumes) == 0 {
 			continue
 		}

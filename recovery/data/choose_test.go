@@ -32,6 +32,9 @@ func TestChoose(t *testing.T) {
 	}
 	replica, moved := lastBackup(nightly, "last", ""), archived(database)
 	replica.Last.Backups[0].Volumes, moved.Stores[database] = []string{"my-shop/data-cart-7"}, "s3://other db"
+	const uploads = "my-shop/uploads"
+	absent, back := lastBackup(nightly, "last", ""), []string{inShop(claimKind, "uploads", "spec: {}")}
+	absent.Unrestored = []Backup{{Source: nightly, Name: "monday", Volumes: []string{shopFiles, uploads}}}
 	type bucket map[string][]point // by the name of the source
 	for name, test := range map[string]struct {
 		files, want, failure string
@@ -42,6 +45,13 @@ func TestChoose(t *testing.T) {
 	}{
 		"exact": {files: "velero", memory: exact, want: "nightly:last[my-shop/files]",
 			found: bucket{"nightly": {pointAt("newer", 0, shopFiles), pointAt("last", time.Hour, shopFiles)}}},
+		"claim is back": {files: "velero", more: back, memory: absent, want: "nightly:last[my-shop/files] nightly:monday[my-shop/uploads]",
+			found: bucket{"nightly": {pointAt("last", 0, shopFiles), pointAt("monday", 24*time.Hour, shopFiles, uploads)}}},
+		"claim is back, and its backup is gone": {files: "velero", more: back, memory: absent, failure: "the last backup monday is not in the bucket",
+			found: bucket{"nightly": {pointAt("last", 0, shopFiles)}}},
+		"claim is back as disposable": {files: "velero", more: []string{annotated(claimKind, "my-shop", "uploads", "refloat.dev/disposable: given up")},
+			memory: absent, found: bucket{"nightly": {pointAt("last", 0, shopFiles)}}, want: "nightly:last[my-shop/files]"},
+		"claim is still absent":  {files: "velero", memory: absent, found: bucket{"nightly": {pointAt("last", 0, shopFiles)}}, want: "nightly:last[my-shop/files]"},
 		"new claim starts empty": {files: "velero", more: blog, memory: exact, found: bucket{"nightly": {pointAt("last", 0, shopFiles)}}, want: "nightly:last[my-shop/files]"},
 		"gone":                   {files: "velero", memory: exact, found: bucket{"nightly": {pointAt("older", time.Hour, shopFiles)}}, failure: "the last backup last is not in the bucket"},
 		"no longer complete":     {files: "velero", memory: exact, found: bucket{"nightly": {pointAt("last", 0)}}, failure: "or is no longer complete"},
@@ -87,6 +97,34 @@ func TestChoose(t *testing.T) {
 			}
 			wantText(t, strings.Join(got, " "), test.want)
 		})
+	}
+}
+
+func TestBackupsStayUntilTheyAreRestored(t *testing.T) {
+	of := func(name string, volumes ...string) Backup {
+		return Backup{Source: nightly, Name: name, Volumes: volumes}
+	}
+	expired := of("old", "c")
+	expired.Expires = new(metav1.NewTime(now))
+	m := Memory{Last: &Record{Backups: []Backup{of("tuesday", "a")}}, Unrestored: []Backup{of("monday", "a", "b"), expired}}
+	for name, test := range map[string]struct {
+		exact    bool
+		restored []Backup
+		want     string
+	}{
+		"nothing is restored":        {true, nil, "tuesday[a] monday[a b]"},
+		"a newer backup is restored": {true, []Backup{of("tuesday", "a")}, "monday[b]"},
+		"both are restored":          {true, []Backup{of("tuesday", "a"), of("monday", "b")}, ""},
+		"writes went on":             {false, nil, "monday[a b]"},
+	} {
+		m.Exact = test.exact
+		var got []string
+		for _, b := range usable(m.left(&Record{Backups: test.restored}), test.restored, now) {
+			got = append(got, fmt.Sprint(b.Name, b.Volumes))
+		}
+		if strings.Join(got, " ") != test.want {
+			t.Errorf("%s: left are %v, want %s", name, got, test.want)
+		}
 	}
 }
 
@@ -183,17 +221,17 @@ func TestGaps(t *testing.T) {
 	exact := lastBackup(nightly, "last", "")
 	for want, test := range map[string]struct {
 		files    string
-		restored []string
+		restored []Backup
 		o        RestoreOptions
 	}{
-		"done": {"velero postgres", []string{shopFiles}, RestoreOptions{Memory: exact}},
-		"done; not restored, because the repository no longer has it: my-shop/files":      {"postgres", nil, RestoreOptions{Memory: exact}},
+		"done": {"velero postgres", exact.Last.Backups, RestoreOptions{Memory: exact}},
+		"done; not restored: my-shop/files in backup last":                                {"postgres", nil, RestoreOptions{Memory: exact}},
 		"done; the standby keeps its own data in my-shop/files":                           {"velero", nil, RestoreOptions{Promote: true, Exists: true}},
 		"done; make sure that the old cluster cannot write to the archive of " + database: {"postgres", nil, RestoreOptions{Shared: true}},
 	} {
-		r := &Record{}
+		r := &Record{Backups: test.restored}
 		r.Summary, r.Restored, r.LostWrites = "done", true, &metav1.Duration{}
-		planOf(t, "shop "+test.files).addGaps(r, test.restored, test.o)
+		planOf(t, "shop "+test.files).addGaps(r, test.o)
 		wantText(t, r.Summary, want)
 		wantText(t, r.LostWrites == nil, fmt.Sprint(test.o.Exists))
 	}

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -125,6 +126,41 @@ func TestNight(t *testing.T) {
 			night.check(t, old, next)
 		})
 	}
+}
+
+// TestVolumeSurvivesADayWithoutItsClaim makes Tuesday's cluster from an older commit, which lacks a claim.
+func TestVolumeSurvivesADayWithoutItsClaim(t *testing.T) {
+	t.Parallel()
+	uploads := inShop(claimKind, "uploads", "spec: {storageClassName: my-disks, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}")
+	older, newer := planOf(t, "shop velero"), planOf(t, "shop velero", uploads)
+	night := func(old *site, day string, commit *Plan) (next *site, record *Record) {
+		must(t, old.call(func(ctx context.Context) error {
+			_, err := old.BackUp(ctx, old.plan, BackUpOptions{
+				Attempt: day, Next: Successor{Plan: old.plan}, NeededAt: now.Add(12 * time.Hour), Memory: old.memory,
+				Remember: func(_ context.Context, m Memory) error { old.memory = m; return nil },
+			})
+			return err
+		}))
+		old.plan = commit
+		next = old.next()
+		must(t, next.crashing(next.restore(RestoreOptions{}, &record)))
+		return next, record
+	}
+	restored, record := night(runningSite(t, newer), "monday", older)
+	if !strings.Contains(record.Summary, "not restored: my-shop/uploads in backup") {
+		t.Errorf("Tuesday's run says: %s", record.Summary)
+	}
+	tuesday := runningSite(t, older) // the stand-ins bind no restored claim
+	tuesday.memory, tuesday.bucket = Memory{Unrestored: restored.unrestored}, restored.bucket
+	wednesday, record := night(tuesday, "tuesday", newer)
+	wantText(t, record.Summary, "restored 2 volumes, no writes lost, contents not checked")
+	wantText(t, wednesday.unrestored, "[]")
+
+	tuesday.memory.Unrestored[0].Name, tuesday.memory.Unrestored[0].Expires = "expired", new(metav1.NewTime(now))
+	late := tuesday.next()
+	must(t, late.call(late.restore(RestoreOptions{}, &record)))
+	wantText(t, record.Summary, "restored 1 volume, no writes lost, contents not checked; not restored: my-shop/uploads in backup expired")
+	wantText(t, late.unrestored, "[]")
 }
 
 func TestBadBackupIsNotRemembered(t *testing.T) {

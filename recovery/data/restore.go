@@ -37,8 +37,8 @@ type RestoreOptions struct {
 	Shared bool
 	// Release is called for a database that has its data. Its manifest can be applied from then on.
 	Release func(manifests.ID)
-	// Filled is called before anything can write to the data.
-	Filled func(context.Context) error
+	// Filled is called before anything can write to the data. It gets Memory.Unrestored for the new cluster.
+	Filled func(ctx context.Context, unrestored []Backup) error
 }
 
 // Restore fills the volumes and databases of a new cluster, and runs the proofs. The caller applies the manifests
@@ -61,7 +61,8 @@ func (c *Cluster) Restore(ctx context.Context, p *Plan, o RestoreOptions) (*Reco
 		}
 	}
 	if err == nil {
-		err = errors.Join(o.Filled(ctx), c.cleanUp(ctx, true))
+		unrestored := usable(o.Memory.left(record), record.Backups, c.clock.Now())
+		err = errors.Join(o.Filled(ctx, unrestored), c.cleanUp(ctx, true))
 	} else if _, final := errors.AsType[*Error](err); final {
 		// A schedule would back up the pods that hold the volumes, and a retry would find the failed Job.
 		bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
@@ -89,9 +90,12 @@ func (c *Cluster) restore(ctx context.Context, p *Plan, o RestoreOptions) (*Reco
 	var chosen []choice
 	if !o.Exists {
 		var err error
+		all := o.Memory.Unrestored // the summary names an expired backup for a last time
+		o.Memory.Unrestored = usable(all, nil, c.clock.Now())
 		if chosen, err = c.fill(ctx, p, &o); err != nil {
 			return nil, err
 		}
+		o.Memory.Unrestored = all
 	}
 	for _, s := range p.sources {
 		if !s.standby || !o.Promote {
@@ -112,7 +116,7 @@ func (c *Cluster) restore(ctx context.Context, p *Plan, o RestoreOptions) (*Reco
 	}
 	record, err := result(chosen, facts, o)
 	if err == nil {
-		p.addGaps(record, keys, o)
+		p.addGaps(record, o)
 	}
 	return record, err
 }

@@ -71,7 +71,7 @@ func lossOf(one choice, facts []proven, unchecked []string, o RestoreOptions) (l
 }
 
 // addGaps adds to a record what a user could otherwise take for granted.
-func (p *Plan) addGaps(r *Record, restored []string, o RestoreOptions) {
+func (p *Plan) addGaps(r *Record, o RestoreOptions) {
 	if own := p.expected(); o.Exists && len(own) > 0 {
 		if !r.Restored {
 			r.Summary = "no data was restored"
@@ -79,13 +79,13 @@ func (p *Plan) addGaps(r *Record, restored []string, o RestoreOptions) {
 		r.Summary, r.LostWrites = r.Summary+"; the standby keeps its own data in "+some(own), nil
 	}
 	var left []string
-	if o.Memory.Exact && !p.part && !o.Promote {
-		for _, b := range o.Memory.Last.Backups {
-			left = append(left, lacking(b.Volumes, restored)...)
+	for _, b := range o.Memory.left(r) {
+		for _, k := range b.Volumes {
+			left = append(left, k+" in backup "+b.Name)
 		}
 	}
-	if len(left) > 0 {
-		r.Summary += "; not restored, because the repository no longer has it: " + some(left)
+	if len(left) > 0 && !p.part && !o.Promote {
+		r.Summary += "; not restored: " + some(left)
 	}
 	if shared := p.SharedArchives(); o.Shared && r.Restored && len(shared) > 0 {
 		r.Summary += "; make sure that the old cluster cannot write to the archive of " + some(shared)

@@ -42,6 +42,8 @@ type site struct {
 	plan   *Plan
 	prefix string
 	memory Memory
+	// unrestored is what the last restore has left for later clusters.
+	unrestored []Backup
 	// statuses are those that the stand-ins replay, and log is what proofs print.
 	statuses map[string]map[string]any
 	log      string
@@ -209,11 +211,16 @@ func (s *site) backUp(ctx context.Context) error {
 
 // restore returns a call that stores its result in record.
 func (s *site) restore(o RestoreOptions, record **Record) func(context.Context) error {
-	o.Attempt, o.Memory, o.Filled = "my-morning", s.memory, func(context.Context) error { return nil }
+	o.Attempt, o.Memory, o.Filled = "my-morning", s.memory, s.filled
 	return func(ctx context.Context) (err error) {
 		*record, err = s.Restore(ctx, s.plan, o)
 		return err
 	}
+}
+
+func (s *site) filled(_ context.Context, unrestored []Backup) error {
+	s.unrestored = unrestored
+	return nil
 }
 
 // check reports an error. Stand-ins use it, because they do not run in the goroutine of the test.

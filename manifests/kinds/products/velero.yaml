@@ -55,7 +55,8 @@ kinds:
             apiVersion: v1
             kind: Pod
             metadata:
-              name: ${'refloat-' + item.group}
+              # A restore creates the pod again. Two backups can be restored at the same time, so the names differ.
+              name: ${name + '-' + item.group}
               namespace: ${item.claim.metadata.namespace}
               labels: {refloat.dev/data: "${name}"}
             spec:
@@ -77,7 +78,7 @@ kinds:
                   volumeMounts: >-
                     ${volumes.filter(v, v.group == item.group).map(v, {'name': v.claim.metadata.uid, 'mountPath': '/' + v.claim.metadata.uid})}
                   securityContext: ${item.reader}
-          until: ${volumes.all(v, pods.exists(p, p.metadata.name == 'refloat-' + v.group && p.?status.phase.orValue('') == 'Running'))}
+          until: ${volumes.all(v, pods.exists(p, p.metadata.name == name + '-' + v.group && p.?status.phase.orValue('') == 'Running'))}
           for: >-
             ${'the pods that hold the volumes to run: ' + pods.filter(p, p.?status.phase.orValue('') == 'Pending').map(p,
               p.metadata.namespace + '/' + p.metadata.name).join(', ')}

@@ -161,17 +161,21 @@ func (r *Rebuilder) restoreOptions(ctx context.Context, o recovery.Observation) 
 	if options.Exists { // a standby can be promoted more than once
 		options.Attempt += fmt.Sprint("-", run.Status.Failover.ActiveEpoch)
 	}
-	options.Filled = func(ctx context.Context) error {
+	options.Filled = func(ctx context.Context, unrestored []data.Backup) error {
 		if err := r.OwnsRun(ctx, o); err != nil || drill {
 			return err
 		}
-		err := r.FactsOf(run.Namespace, from).ChangeDataMemory(ctx, data.Memory{}, func(m *data.Memory) { m.Exact = false })
+		// This comes first, because unrestored cannot be computed again once the last backup is no longer exact.
+		err := r.FactsOf(run.Namespace, to).ChangeDataMemory(ctx, data.Memory{}, func(m *data.Memory) {
+			m.Last, m.Exact, m.Unfilled = options.Memory.Last, false, false
+			if !options.Exists { // a standby that exists keeps its own data
+				m.Unrestored = unrestored
+			}
+		})
 		if err != nil {
 			return err
 		}
-		return r.FactsOf(run.Namespace, to).ChangeDataMemory(ctx, data.Memory{}, func(m *data.Memory) {
-			m.Last, m.Exact, m.Unfilled = options.Memory.Last, false, false
-		})
+		return r.FactsOf(run.Namespace, from).ChangeDataMemory(ctx, data.Memory{}, func(m *data.Memory) { m.Exact = false })
 	}
 	return options, err
 }
