@@ -19,7 +19,7 @@ func RecordFailedCommit(record *v1beta1.ClusterRecordSpec, run *v1beta1.Recovery
 	}
 	if s.RecoveredAt == nil {
 		if failed := FailedCommitOf(run, now); failed != nil && !FailsOver(run) {
-			record.FailedCommit = failed
+			record.FailedCommit = addFailure(known, failed, run)
 		}
 		return
 	}
@@ -32,6 +32,20 @@ func RecordFailedCommit(record *v1beta1.ClusterRecordSpec, run *v1beta1.Recovery
 	}
 }
 
+// addFailure returns the entry after a failure. After a repetition, it still names the commit that failed first.
+func addFailure(known, failed *v1beta1.FailedCommit, run *v1beta1.RecoveryRun) *v1beta1.FailedCommit {
+	if known == nil || !Repeats(run) {
+		return failed
+	}
+	// The result of a run can be recorded twice.
+	recorded := failed.ClusterUID != "" && failed.ClusterUID == known.ClusterUID
+	if !recorded && len(known.Tried) < v1beta1.MaxTried {
+		known.Tried = append(known.Tried, failed.Tried...)
+	}
+	known.ClusterUID, known.FinishedAt = failed.ClusterUID, failed.FinishedAt
+	return known
+}
+
 // FailedCommitOf returns the commit that a run could not bring up; nil if it proves nothing about
 // it. For a drill, this is known before its cluster is deleted.
 func FailedCommitOf(run *v1beta1.RecoveryRun, at time.Time) *v1beta1.FailedCommit {
@@ -42,9 +56,13 @@ func FailedCommitOf(run *v1beta1.RecoveryRun, at time.Time) *v1beta1.FailedCommi
 	failed := &v1beta1.FailedCommit{
 		Commit:     s.Pinned.Commit,
 		Digest:     s.Pinned.RebuildDigest,
+		Tried:      []string{s.Pinned.RebuildDigest},
 		Run:        run.Name,
 		Message:    text.Shorten(why, MaxWaiting),
 		FinishedAt: metav1.NewTime(at),
+	}
+	if clusterFailed(run) {
+		failed.Tried[0] = s.Pinned.ClusterDigest
 	}
 	if s.Target != nil {
 		failed.ClusterUID = s.Target.UID
@@ -52,14 +70,19 @@ func FailedCommitOf(run *v1beta1.RecoveryRun, at time.Time) *v1beta1.FailedCommi
 	return failed
 }
 
+// clusterFailed reports whether a run failed before its cluster had started, so that the workloads are not at fault.
+func clusterFailed(run *v1beta1.RecoveryRun) bool {
+	return conditionOf(run.Status.Failure.Phase) == v1beta1.ConditionClusterProvisioned
+}
+
 // FallbackCause returns why the schedule or the policy of a finished run is to start another one from a recovery
-// point; empty if it is not. That run has no fallback of its own, so there is only one repetition.
+// point; empty if it is not.
 func FallbackCause(run *v1beta1.RecoveryRun) string {
-	pinned, failure, why := run.Status.Pinned, run.Status.Failure, notUp(run)
-	if pinned == nil || !pinned.HasFallback || failure == nil || why == "" {
+	pinned, why := run.Status.Pinned, notUp(run)
+	if pinned == nil || pinned.FallbackFrom == "" || run.Status.Failure == nil || why == "" {
 		return ""
 	}
-	if failure.Phase != v1beta1.PhaseWaves && failure.Phase != v1beta1.PhaseVerify {
+	if clusterFailed(run) && pinned.FallbackFrom != v1beta1.PhaseProvision {
 		return ""
 	}
 	return Skip(pinned.Commit, pinned.Author, why).Message

@@ -209,12 +209,20 @@ type FailedCommit struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Digest string `json:"digest,omitempty"`
+	// Tried has a digest for the run that failed, and one for each run from a recovery point that failed in its place.
+	// It is that of the Cluster API manifests if the cluster did not start, and otherwise that of all manifests.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=4
+	// +kubebuilder:validation:items:MaxLength=64
+	Tried []string `json:"tried,omitempty"`
 	// Run that failed.
 	//
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run"`
-	// ClusterUID is the UID of the Cluster that the run created.
+	// ClusterUID is the UID of the Cluster that the last of these runs created.
 	//
 	// +optional
 	ClusterUID types.UID `json:"clusterUID,omitempty"`
@@ -223,11 +231,14 @@ type FailedCommit struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message"`
-	// FinishedAt is when the run ended.
+	// FinishedAt is when the last of these runs ended.
 	//
 	// +required
 	FinishedAt metav1.Time `json:"finishedAt"`
 }
+
+// MaxTried is the limit of FailedCommit.Tried, and so of the clusters that one rebuild creates.
+const MaxTried = 4
 
 // Has reports whether the failure is about this commit, or about the same manifests in another one.
 func (f *FailedCommit) Has(commit, digest string) bool {

@@ -42,7 +42,7 @@ type GitSource struct {
 	// +optional
 	Verify *GitVerification `json:"verify,omitempty"`
 	// Fallback is for rebuilds and failovers of schedules and policies. With LastVerified, the default, they use
-	// the last verified recovery point if the commit cannot be fetched, does not render or has blockers. With
+	// the best recovery point if the commit cannot be fetched, does not render or has blockers. With
 	// Never, they do not, and a teardown never compares the cluster with a point.
 	//
 	// +optional

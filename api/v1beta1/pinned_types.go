@@ -42,10 +42,11 @@ type PinnedInputs struct {
 	//
 	// +optional
 	Suspension *GitOpsSuspension `json:"suspension,omitempty"`
-	// HasFallback is true if the last verified recovery point can replace the commit, should that not come up.
+	// FallbackFrom is the first phase whose failure a recovery point could avoid: Provision if that point has other
+	// Cluster API manifests, and otherwise Waves. It is empty if no run follows a failure.
 	//
 	// +optional
-	HasFallback bool `json:"hasFallback,omitempty"`
+	FallbackFrom Phase `json:"fallbackFrom,omitempty"`
 	// OtherServers are the private addresses of other clusters' API servers, to which the pods of a drill cannot connect.
 	//
 	// +optional

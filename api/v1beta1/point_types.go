@@ -5,8 +5,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// PointSelector chooses a recovery point of a plan: the newest verified one that matches all fields. A
-// point that was not verified is chosen only if no verified one matches.
+// PointSelector chooses the best recovery point of a plan that matches all fields: the one that the cluster ran
+// last, and otherwise the newest one of the highest rank.
 type PointSelector struct {
 	// Name of the point, as refloat get points shows it.
 	//
@@ -46,11 +46,11 @@ type RecoveryPoint struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit,omitempty"`
-	// Verified is true if a cluster was made from the point and matched it. Otherwise the point was stored
-	// before a deletion, and has only passed the preflight.
+	// Rank is the evidence that the point works. Rebuilt and Drilled mean that a rebuild or a drill made a cluster from
+	// it. Ran means that a cluster in use matched it. Rendered means that it has only passed a preflight.
 	//
 	// +optional
-	Verified bool `json:"verified,omitempty"`
+	Rank PointRank `json:"rank,omitempty"`
 	// Suspect is true if the point was stored during an attack, so that it may have the attacker's commit.
 	//
 	// +optional
@@ -60,10 +60,6 @@ type RecoveryPoint struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run,omitempty"`
-	// Operation of that run, if it verified the point.
-	//
-	// +optional
-	Operation Operation `json:"operation,omitempty"`
 	// Simulated is true if the cluster ran no containers.
 	//
 	// +optional
@@ -89,6 +85,22 @@ type RecoveryPoint struct {
 	Problem string `json:"problem,omitempty"`
 }
 
+// PointRank is the evidence that a recovery point works.
+//
+// +kubebuilder:validation:Enum=Rebuilt;Drilled;Ran;Rendered
+type PointRank string
+
+// These are explained at RecoveryPoint.Rank.
+const (
+	RankRebuilt  PointRank = "Rebuilt"
+	RankDrilled  PointRank = "Drilled"
+	RankRan      PointRank = "Ran"
+	RankRendered PointRank = "Rendered"
+)
+
+// Verified reports whether a cluster has matched the point before any attack.
+func (p RecoveryPoint) Verified() bool { return p.Rank != "" && p.Rank != RankRendered && !p.Suspect }
+
 // PointData is what a recovery point says about the data of its cluster.
 //
 // +kubebuilder:validation:Enum=BackedUp;Outdated;Restored
@@ -107,7 +119,7 @@ const (
 type Fallback string
 
 const (
-	// FallbackLastVerified uses the last verified recovery point.
+	// FallbackLastVerified uses the best recovery point that has not just failed.
 	FallbackLastVerified Fallback = "LastVerified"
 	// FallbackNever lets the run fail.
 	FallbackNever Fallback = "Never"

@@ -133,7 +133,7 @@ type RecoveryRunSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	RequestedBy string `json:"requestedBy,omitempty"`
 	// Point makes the run use a recovery point instead of Git and chart servers. An empty object chooses
-	// the last verified point.
+	// the best point, which is usually what the cluster ran last.
 	//
 	// +optional
 	Point *PointSelector `json:"point,omitempty"`
@@ -145,8 +145,8 @@ type RecoveryRunSpec struct {
 	//
 	// +optional
 	Proposal *Proposal `json:"proposal,omitempty"`
-	// Skipped is set if a schedule or a policy repeats a run whose commit did not come up. This run uses the last
-	// verified recovery point. For a rebuild, expect.clusterUID is the Cluster that the failed run left.
+	// Skipped is set if a schedule or a policy repeats a run whose commit did not come up. This run uses
+	// a recovery point. For a rebuild, expect.clusterUID is the Cluster that the failed run left.
 	//
 	// +optional
 	Skipped *SkippedCommit `json:"skipped,omitempty"`
@@ -406,7 +406,7 @@ type RecoveryRunStatus struct {
 	// +optional
 	Failure *Failure `json:"failure,omitempty"`
 	// FallbackCause says why the commit did not come up, if the schedule or the policy is to repeat the run from
-	// the last verified recovery point.
+	// a recovery point.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

@@ -20,6 +20,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
+
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // judge checks the run by the audit logs, and compares its end with that of a run without faults.
@@ -92,7 +94,7 @@ func (t *trial) disguise(ctx context.Context) (_ []auditlog.Breach, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, workload.Delete(ctx, binding)) }()
-	v, err := controller.VerifyPlan(ctx, t.client, controller.VerifyOptions{
+	v, err := controller.VerifyPlan(ctx, access.ForUser(t.client, ""), controller.VerifyOptions{
 		Engine:    engine.New(engine.Options{}),
 		Namespace: t.namespace,
 		Plan:      planName,

@@ -110,7 +110,7 @@ func (t *trial) storedPoints(ctx context.Context) (found []string) {
 			found = append(found, err.Error())
 		}
 		for _, p := range points {
-			found = append(found, fmt.Sprintf("plan %s, commit %s, verified %t", plan, p.Commit, p.Verified))
+			found = append(found, fmt.Sprintf("plan %s, commit %s, rank %s", plan, p.Commit, p.Rank()))
 		}
 	}
 	slices.Sort(found)

@@ -170,7 +170,7 @@ func TestOnlyTheStoreIsLeft(t *testing.T) {
 	check(t, os.RemoveAll(repo.dir))
 
 	var points []v1beta1.RecoveryPoint
-	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 2 || !points[0].Verified {
+	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 2 || !points[0].Verified() {
 		t.Fatalf("the points are %+v: %v", points, err)
 	}
 

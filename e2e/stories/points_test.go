@@ -30,7 +30,7 @@ func TestMorningAlwaysComes(t *testing.T) {
 	good := repo.git(t, "rev-parse", "HEAD")
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  waves: {timeout: 20s}\n", "state"), "--confirm", name)
 	var points []v1beta1.RecoveryPoint
-	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 1 || points[0].Commit != good || !points[0].Verified {
+	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 1 || points[0].Commit != good || points[0].Rank != v1beta1.RankRebuilt {
 		t.Fatalf("the points are %+v: %v", points, err)
 	}
 	box.must(t, "teardown", name, "--confirm", name)
@@ -63,7 +63,7 @@ func TestMorningAlwaysComes(t *testing.T) {
 	box.must(t, "teardown", name, "--confirm", name)
 	bad := repo.commit(t, map[string]string{"state/kustomization.yaml": state + "resources: [payments.yaml]\n"})
 	box.run(t, "schedule", "wake", name).says(t, 1, "payments.yaml", "--last-verified")
-	box.run(t, "why", name).says(t, 0, "refloat rebuild morning --last-verified", good[:12])
+	box.run(t, "why", name).says(t, 0, "refloat rebuild morning --last-verified")
 	box.run(t, "schedule", "wake", name, "--before", "2020-01-01T00:00:00Z").says(t, 1, "has no recovery point from before 2020")
 	fellBack(morning(t, name, 1)[0], "commit "+bad[:12]+" by test cannot be used", "payments.yaml")
 

@@ -14,6 +14,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
+
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 const (
@@ -37,10 +39,11 @@ type Survey struct {
 func (s *Survey) Report(ctx context.Context, plans []v1beta1.RecoveryPlan, from *v1beta1.RecoveryPlan) (*Report, error) {
 	limited, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
-	shared, err := controller.RenderPlan(limited, s.Client, s.Engine, from)
+	m, err := controller.RenderPlan(limited, access.ForUser(s.Client, ""), s.Engine, from)
 	if err != nil {
 		return nil, fmt.Errorf("render the baseline with plan %s: %w", from.Name, err)
 	}
+	shared := m.Rendered
 	r := &Report{From: from.Name, Commit: shared.Commit, Objects: len(shared.State), Clusters: make([]Cluster, len(plans))}
 	for _, state := range from.Spec.State {
 		r.Paths = append(r.Paths, state.Path)
@@ -67,7 +70,7 @@ func (s *Survey) Report(ctx context.Context, plans []v1beta1.RecoveryPlan, from 
 func (s *Survey) cluster(ctx context.Context, plan *v1beta1.RecoveryPlan, shared *engine.Rendered) (Cluster, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
-	live, err := controller.OpenPlan(ctx, s.Client, s.Engine, plan)
+	live, err := controller.OpenPlan(ctx, access.ForUser(s.Client, ""), s.Engine, plan)
 	if err != nil {
 		return Cluster{}, err
 	}

@@ -209,10 +209,9 @@ func (c *Cluster) busy() bool { return c.Run != nil && c.Run.Phase != v1beta1.Ph
 
 // whyUnrecoverable names the first blocker, and the way around one that is about the commit.
 func (c *Cluster) whyUnrecoverable() string {
-	usable := func(p v1beta1.RecoveryPoint) bool { return p.Verified && !p.Suspect }
 	first := c.Blockers[0]
 	ofCommit := first.Check == verdict.CheckGit || first.Check == verdict.CheckRendering
-	if ofCommit && c.plan != nil && slices.ContainsFunc(c.plan.Status.Points, usable) {
+	if ofCommit && c.plan != nil && slices.ContainsFunc(c.plan.Status.Points, v1beta1.RecoveryPoint.Verified) {
 		return "cannot be rebuilt from Git, but has a recovery point: " + first.Message
 	}
 	return "cannot be rebuilt: " + first.Message

@@ -192,7 +192,7 @@ func TestBuild(t *testing.T) {
 			in.Plans[0].Status.Check = &v1beta1.CheckStatus{CheckedAt: &metav1.Time{Time: now}, Findings: []v1beta1.Finding{{Message: "no key"}}}
 		}}, "!Up, today 20:00, cannot be rebuilt: no key"},
 		"blocked by Git": {changes{func(in *objects) {
-			in.Plans[0].Status.Points = []v1beta1.RecoveryPoint{{Verified: true}}
+			in.Plans[0].Status.Points = []v1beta1.RecoveryPoint{{Rank: v1beta1.RankRebuilt}}
 			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRecoverable, Status: metav1.ConditionFalse}}
 			in.Plans[0].Status.Check = &v1beta1.CheckStatus{CheckedAt: &metav1.Time{Time: now}, Findings: []v1beta1.Finding{{Check: verdict.CheckGit, Message: "no branch"}}}
 		}}, "!Up, today 20:00, cannot be rebuilt from Git, but has a recovery point: no branch"},

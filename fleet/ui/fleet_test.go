@@ -161,7 +161,7 @@ func (f *fleet) nightly(p *v1beta1.RecoveryPlan) {
 			}
 		}
 		if at := morning.Status.FinishedAt.Time; night < 2 {
-			p.Status.Points = append(p.Status.Points, v1beta1.RecoveryPoint{Name: at.Format("20060102T150405Z") + "-9f31c07e", Time: &metav1.Time{Time: at}, Commit: commit, Verified: true})
+			p.Status.Points = append(p.Status.Points, v1beta1.RecoveryPoint{Name: at.Format("20060102T150405Z") + "-9f31c07e", Time: &metav1.Time{Time: at}, Commit: commit, Rank: v1beta1.RankRebuilt})
 		}
 	}
 }

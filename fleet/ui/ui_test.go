@@ -190,7 +190,7 @@ func TestKeyStaysWithLocalPage(t *testing.T) {
 func TestFailedRebuildOffersTheLastPoint(t *testing.T) {
 	const namespace = "offer"
 	f := &fleet{namespace: namespace}
-	f.plan("dev", "dev", false, 0, 0).Status.Points = []v1beta1.RecoveryPoint{{Name: "20261201T080000Z-0123abcd", Commit: "c0ffee0", Verified: true}}
+	f.plan("dev", "dev", false, 0, 0).Status.Points = []v1beta1.RecoveryPoint{{Name: "20261201T080000Z-0123abcd", Commit: "c0ffee0", Rank: v1beta1.RankRebuilt}}
 	finish(toWaves(f.run("morning", "dev", v1beta1.OperationRebuild, time.Hour)), 0)
 	page := local(t.Context(), options(grant(t, seed(t, f), namespace, "ana", "refloat-operator"), namespace))
 	send(t, page, "/runs/offer/morning", nil, bearer(key)...).expect(t, "the failed run", http.StatusOK, "refloat rebuild dev -n offer --last-verified")
@@ -217,7 +217,7 @@ func TestFactsOfAPlan(t *testing.T) {
 		"/plans/facts/dev-eu": {
 			"Repository https://git.example.com/fleet.git branch main", "a405b39113a4 at its rebuild, 6h ago", "7be01c55d27b in Git", "Kubernetes v1.36.3",
 			"Provider AWSCluster Starts after qa", "refloat kubeconfig dev-eu -n facts", "Group developers gets the role edit in shop, search",
-			"Verified today 06:58, commit a405b39113a4", "57.5 hours since Nov 26 19:20", "69.00 EUR at 1.20 EUR an hour",
+			"Rebuilt today 06:58, commit a405b39113a4", "57.5 hours since Nov 26 19:20", "69.00 EUR at 1.20 EUR an hour",
 		},
 		"/plans/facts/prod-eu":       {"prod-eu Active", "Paired with prod-us", "Failover policy prod-eu: a run of this policy would fail now"},
 		"/runs/facts/prod-eu-outage": {"Policy prod-eu starts no other run for this outage"},

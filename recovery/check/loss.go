@@ -23,6 +23,9 @@ import (
 // lossTimeout limits reading one whole cluster.
 const lossTimeout = 3 * time.Minute
 
+// untouchedFor is how long a cluster counts as a failed run has left it. Later, it may have been repaired and used.
+const untouchedFor = time.Hour
+
 // checkLoss lists what would be lost with the cluster that a run has to delete, and refuses the
 // run by the plan's policy. The subject gets the losses even then, for the report.
 //
@@ -97,7 +100,7 @@ func longAfterFailure(ctx context.Context, s *Subject) bool {
 		return false
 	}
 	known, _ := s.record(ctx)
-	return known.FailedCommit == nil || run.Status.StartedAt.Sub(known.FailedCommit.FinishedAt.Time) > time.Hour
+	return known.FailedCommit == nil || run.Status.StartedAt.Sub(known.FailedCommit.FinishedAt.Time) > untouchedFor
 }
 
 // skipsLoss skips the check for a cluster that was declared dead and did not answer, and notes that.
@@ -163,6 +166,13 @@ func (c *Checker) findLoss(
 	if settings.Inventory, err = c.FactsOf(inc.Namespace, inc.Name).Inventory(ctx); err != nil {
 		return none, err
 	}
+	if m.Rendered.Replayed {
+		known, err := c.ClusterRecord(ctx, inc.Namespace, inc.Name)
+		if err != nil {
+			return none, err
+		}
+		settings.Rules.MayBeNewer = mayFollowGit(known, previous, c.Clock.Now())
+	}
 	bounded, cancel := context.WithTimeout(ctx, lossTimeout)
 	defer cancel()
 	target, limited := c.Readable(bounded, config, previous)
@@ -181,6 +191,13 @@ func (c *Checker) findLoss(
 		return none, err
 	}
 	return teardown.LossFound{Unreadable: err.Error(), Going: !obs.DeletingSince.IsZero()}, nil
+}
+
+// mayFollowGit is false for a cluster in which GitOps is suspended, and for one that has just failed to come up.
+func mayFollowGit(known v1beta1.ClusterRecordSpec, cluster *v1beta1.Incarnation, now time.Time) bool {
+	failed := known.FailedCommit
+	justFailed := failed != nil && failed.ClusterUID == cluster.UID && now.Sub(failed.FinishedAt.Time) <= untouchedFor
+	return !justFailed && known.IncarnationOf(cluster.UID).Suspended == nil
 }
 
 // reached connects to a cluster that is about to be deleted. If config is nil, the cluster cannot

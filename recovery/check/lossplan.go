@@ -1,11 +1,10 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
@@ -20,13 +19,6 @@ import (
 // ErrNothingToLose means that there is no cluster.
 var ErrNothingToLose = errors.New("does not exist, so there is nothing to lose")
 
-// LossOptions are the parameters of PreviewPlan.
-type LossOptions struct {
-	Engine engine.Engine
-	// Namespace and Plan name the cluster.
-	Namespace, Plan string
-}
-
 // PlanLoss is what would be lost with a plan's cluster now.
 type PlanLoss struct {
 	*loss.Preview
@@ -35,20 +27,16 @@ type PlanLoss struct {
 	Rendered *engine.Rendered
 }
 
-// PreviewPlan compares the plan's live cluster with the manifests that the plan refers to now. It
+// PreviewLoss compares the plan's live cluster with the manifests that the plan refers to now. It
 // changes nothing. An error means that the losses are unknown.
-func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss, error) {
-	plan, err := access.RequirePlan(ctx, c, o.Namespace, o.Plan)
-	if err != nil {
-		return nil, err
-	}
-	return PreviewLoss(ctx, access.ForUser(c, ""), o.Engine, plan)
-}
-
-// PreviewLoss is PreviewPlan with any access.
 func PreviewLoss(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*PlanLoss, error) {
 	r := &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}}
-	_, obs, err := r.ObservePlan(ctx, plan)
+	return r.lossOfPlan(ctx, plan, nil)
+}
+
+// lossOfPlan compares the live cluster of a plan with manifests. If m is nil, it renders the newest commit.
+func (c *Checker) lossOfPlan(ctx context.Context, plan *v1beta1.RecoveryPlan, m *rendering.Result) (*PlanLoss, error) {
+	_, obs, err := c.ObservePlan(ctx, plan)
 	if err != nil {
 		return nil, err
 	}
@@ -56,20 +44,18 @@ func PreviewLoss(ctx context.Context, a *access.Access, e engine.Engine, plan *v
 		return nil, fmt.Errorf("Cluster %s %w", obs.Incarnation, ErrNothingToLose)
 	}
 	scope := recovery.PlanScope(plan)
-	m, err := r.Renderer.Render(ctx, scope, "")
-	if err != nil {
-		return nil, err
+	if m == nil {
+		if m, err = c.Renderer.Render(ctx, scope, ""); err != nil {
+			return nil, err
+		}
 	}
 	previous := &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: obs.KubeSystemUID}
-	found, err := r.findLoss(ctx, scope, previous, m, data.Successor{Plan: m.Rendered.Data})
+	found, err := c.findLoss(ctx, scope, previous, m, data.Successor{Plan: m.Rendered.Data})
 	if err != nil {
 		return nil, err
 	}
 	if found.Preview == nil {
-		if found.Unreadable == "" {
-			found.Unreadable = "it never started"
-		}
-		return nil, fmt.Errorf("Cluster %s: %s", obs.Incarnation, found.Unreadable)
+		return nil, fmt.Errorf("Cluster %s: %s", obs.Incarnation, cmp.Or(found.Unreadable, "it never started"))
 	}
 	return &PlanLoss{Preview: found.Preview, Plan: plan, Rendered: m.Rendered}, nil
 }

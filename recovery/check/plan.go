@@ -19,8 +19,8 @@ import (
 const planLimit = 5 * time.Minute
 
 // CheckPlan checks whether the cluster of a plan could be rebuilt now. It does not stop at a blocker, and sends only reads
-// and dry runs. It shares the answers that Git servers and the management cluster gave after since; with a zero time, it
-// asks them.
+// and dry runs to clusters. It shares the answers that Git servers and the management cluster gave after since; with a
+// zero time, it asks them.
 func (c *Checker) CheckPlan(ctx context.Context, plan *v1beta1.RecoveryPlan, since time.Time) verdict.Verdict {
 	c = new(*c)
 	c.Renderer = new(*c.Renderer)
@@ -38,6 +38,9 @@ func (c *Checker) CheckPlan(ctx context.Context, plan *v1beta1.RecoveryPlan, sin
 	if m := s.Manifests; m != nil {
 		v.Commit, v.Objects = m.Rendered.Commit, len(m.Rendered.State)
 		v.Volumes = volumesOf(m)
+	}
+	if v.Passed() != "" {
+		addTo(&v, line{name: checkRecoveryPoint, do: storeWhatRuns, limit: lossTimeout}.make(ctx, s))
 	}
 	return v
 }

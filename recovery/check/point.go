@@ -44,7 +44,7 @@ func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*S
 	case recovery.MayFallBack(run):
 		return c.fallBack(ctx, run, s, err)
 	case recovery.IntentOf(run).Automated(), run.Spec.Operation == v1beta1.OperationTeardown:
-	case (s.badCommit || s.silent) && c.hasPoint(ctx, recovery.ScopeOf(run), ""):
+	case (s.badCommit || s.silent) && s.hasPoint(ctx):
 		return s, withRemark(err, "To use the last verified recovery point instead, start a run with --last-verified")
 	}
 	return s, err
@@ -55,7 +55,7 @@ func leaveTimeForPoint(ctx context.Context, s *Subject) (context.Context, contex
 	run := s.run
 	deadline := recovery.Deadline(run)
 	pointPossible := !deadline.IsZero() && s.Renderer.Points != nil && run.Status.Pinned.Point == ""
-	if !pointPossible || !recovery.MayFallBack(run) || !s.hasPoint(ctx, s.scope(), "") {
+	if !pointPossible || !recovery.MayFallBack(run) || !s.hasPoint(ctx) {
 		return context.WithCancel(ctx)
 	}
 	return context.WithTimeout(ctx, deadline.Sub(s.Clock.Now())/2)
@@ -90,17 +90,23 @@ func (c *Checker) checkPoint(
 	return s, err
 }
 
-// checkLastPoint checks the last verified point. If that no longer renders, for example with a rotated key, it
-// checks the newest, which the last deletion has stored for this reason.
+// checkLastPoint checks the best point. If that has blockers and was never rebuilt, it also checks the next one. If the
+// point no longer renders, for example with a rotated key, it checks the newest, which the last deletion has stored for
+// this reason.
 func (c *Checker) checkLastPoint(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Subject, error) {
 	q, err := c.Renderer.Query(ctx, recovery.IncomingSide(run))
 	if err != nil {
 		return c.subject(run), err
 	}
-	if recovery.Repeats(run) {
-		q.Failed = skipped.Commit
+	if recovery.Repeats(run) && recovery.FailsOver(run) { // no record remembers a commit that failed in a failover
+		q = q.After(skipped.Commit)
 	}
 	s, err := c.checkPoint(ctx, run, q, skipped)
+	if s.point != nil && s.point.Rank() != v1beta1.RankRebuilt && s.unusableCommit(err) != nil {
+		if next, nextErr := c.checkPoint(ctx, run, q.After(s.point.Digest), skipped); nextErr == nil && next.isBetterThan(s, err) {
+			return next, nil
+		}
+	}
 	if s.badCommit {
 		q.Newest = true
 		return c.checkPoint(ctx, run, q, skipped)
@@ -152,29 +158,33 @@ func onlyFailedCluster(ctx context.Context, s *Subject) error {
 		s.run.Namespace, s.Previous.Name)
 }
 
-// fallBack returns the subject with the last verified recovery point if its checks end better than those of the
+// fallBack returns the subject with the best recovery point if its checks end better than those of the
 // current commit. Otherwise it returns the current one.
 func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, current *Subject, failed error) (*Subject, error) {
-	current.HasFallback = failed == nil &&
-		run.Spec.Operation != v1beta1.OperationTeardown &&
-		c.hasPoint(ctx, recovery.ScopeOf(run), current.Manifests.Rendered.Commit)
 	skipped := current.unusableCommit(failed)
 	if skipped == nil || !pointMayDecide(ctx, current) {
 		return current, failed
 	}
 	s, err := c.checkLastPoint(ctx, run, skipped)
 	switch {
-	case err == nil && (failed != nil || len(s.Blockers) == 0 || len(s.Blockers) < len(current.Blockers)):
+	case err == nil && s.isBetterThan(current, failed):
 		return s, nil
+	case err != nil && failed != nil && s.Loss.Preview != nil && !s.Loss.Preview.Clean():
+		return s, withRemark(err, "The cluster was compared with a recovery point, because "+skipped.Message)
 	case err != nil && failed != nil && recovery.AsFault(err) == nil:
 		// The store or the cluster may answer later, so the failure of the commit does not end the run.
-		return current, fmt.Errorf("the last verified recovery point: %w. It is needed because %s", err, skipped.Message)
+		return current, fmt.Errorf("the recovery point: %w. It is needed because %s", err, skipped.Message)
 	case err != nil && failed != nil: // the notes of a failed preflight are not kept
 		return current, withRemark(failed, "The run cannot fall back: "+err.Error())
 	case err != nil:
 		current.Notes = append(current.Notes, "the run cannot fall back to a recovery point: "+err.Error())
 	}
 	return current, failed
+}
+
+// isBetterThan compares a subject that has passed its checks with one that has blockers, or has failed.
+func (s *Subject) isBetterThan(other *Subject, failed error) bool {
+	return failed != nil || len(s.Blockers) < len(other.Blockers)
 }
 
 // pointMayDecide reports whether a run may delete the cluster that it found on the strength of a recovery point.
@@ -252,16 +262,50 @@ func lossBesideGit(ctx context.Context, s *Subject, next data.Successor, found t
 	return fromGit
 }
 
-// hasPoint reports whether a run could use a point that is verified, or that has another commit than the given one.
-// It has little time, because the answer must not delay the run.
-func (c *Checker) hasPoint(ctx context.Context, scope recovery.Scope, commit string) bool {
+// points returns the points that a run could use, the newest first, and the query for them. It has little time, because
+// the answer must not delay the run.
+func (s *Subject) points(ctx context.Context) ([]point.Entry, point.Query) {
 	ctx, cancel := context.WithTimeout(ctx, storeLook)
 	defer cancel()
-	q, err := c.Renderer.Query(ctx, scope.Side)
+	q, err := s.Renderer.Query(ctx, s.scope().Side)
 	if err != nil {
-		return false
+		return nil, q
 	}
-	q.Failed = commit
-	entries, err := c.Renderer.Points.List(ctx, q.ID)
-	return err == nil && slices.ContainsFunc(entries, func(e point.Entry) bool { return e.Err == nil && q.Allows(e) })
+	entries, _ := s.Renderer.Points.List(ctx, q.ID) // after an error, the rest is unknown
+	return slices.DeleteFunc(entries, func(e point.Entry) bool { return e.Rank == "" || !q.Allows(e) }), q
+}
+
+func (s *Subject) hasPoint(ctx context.Context) bool {
+	entries, _ := s.points(ctx)
+	return len(entries) > 0
+}
+
+// fallbackFrom returns PinnedInputs.FallbackFrom for a run that has passed its checks.
+func (s *Subject) fallbackFrom(ctx context.Context) v1beta1.Phase {
+	run, m := s.run, s.Manifests.Rendered
+	if s.Renderer.Points == nil || !recovery.MayFallBack(run) || run.Spec.Operation == v1beta1.OperationTeardown {
+		return ""
+	}
+	entries, q := s.points(ctx)
+	if !recovery.Repeats(run) {
+		q.Tried = nil
+	} else if recovery.FailsOver(run) || len(q.Tried)+1 >= v1beta1.MaxTried {
+		return ""
+	}
+	// next returns the point that follows if this run fails, too.
+	next := func(failed string) (point.Entry, bool) {
+		q := q.After(failed)
+		if best := q.Candidates(entries); len(best) > 0 {
+			return best[0], !q.HasFailed(best[0])
+		}
+		return point.Entry{}, false
+	}
+	if _, ok := next(m.RebuildDigest); !ok {
+		return ""
+	}
+	// A failover continues on the cluster that it has created.
+	if e, ok := next(m.ClusterDigest); ok && e.ClusterDigest != m.ClusterDigest && !recovery.FailsOver(run) {
+		return v1beta1.PhaseProvision
+	}
+	return v1beta1.PhaseWaves
 }

@@ -63,18 +63,22 @@ func (s *Subject) needsPoint(ctx context.Context) bool {
 	return s.point == nil || s.Renderer.Points.CheckKey(ctx) != nil // otherwise this preflight has just rendered one
 }
 
-// ensurePoint reads the last verified point back and renders it. It does the same with a new point of the run's
-// manifests if that fails, and before a teardown of other manifests, because the cluster may have followed Git
-// for months since it was verified. If m is nil, it is rendered when it is needed.
+// ensurePoint reads the best point back and renders it. It does the same with a new point of the run's manifests if that
+// fails. It also does so if the best point has other manifests than a teardown or a cluster that matches them, because the
+// cluster may have followed Git for months. If m is nil, it is rendered when it is needed.
 func (s *Subject) ensurePoint(ctx context.Context, scope recovery.Scope, m *rendering.Result) error {
 	if err := s.Renderer.Points.CheckKey(ctx); err != nil {
 		return err
 	}
+	// For a run from a point, the losses may be those of a comparison with Git.
+	matches := s.Loss.Preview != nil && s.Loss.Preview.Matches && scope.Point == ""
+	ran := matches && m != nil && len(s.Blockers) == 0
 	last, err := s.replay(ctx, scope, "")
 	switch {
 	case err != nil && recovery.AsFault(err) == nil:
 		return err
-	case err == nil && (scope.Operation != v1beta1.OperationTeardown || last.Rendered.RebuildDigest == m.Rendered.RebuildDigest):
+	case err != nil, ran && !s.ranLast(ctx):
+	case scope.Operation != v1beta1.OperationTeardown, last.Rendered.RebuildDigest == m.Rendered.RebuildDigest:
 		return nil
 	}
 	if m == nil {
@@ -82,11 +86,7 @@ func (s *Subject) ensurePoint(ctx context.Context, scope recovery.Scope, m *rend
 			return err
 		}
 	}
-	p, err := s.Renderer.Point(ctx, scope, m, s.run.Status.StartedAt.Time)
-	if err != nil {
-		return err
-	}
-	name, err := s.Renderer.AddPoint(ctx, p)
+	name, err := s.Renderer.Store(ctx, scope, m, s.run.Status.StartedAt.Time, ran)
 	if err != nil {
 		return err
 	}
@@ -94,7 +94,42 @@ func (s *Subject) ensurePoint(ctx context.Context, scope recovery.Scope, m *rend
 	return err
 }
 
-// replay renders the point of a name, or the last verified one if the name is empty.
+// ranLast reports whether the store has the manifests as those that the cluster ran last.
+func (s *Subject) ranLast(ctx context.Context) bool {
+	entries, _ := s.points(ctx)
+	i := slices.IndexFunc(entries, point.Entry.RanForReal)
+	return i >= 0 && entries[i].Digest == s.Manifests.Rendered.RebuildDigest
+}
+
+// storeWhatRuns stores a point when the cluster has followed Git to new manifests, so that it can come back as it was
+// after an outage of both. It is only for manifests without blockers, because the point becomes the best one.
+func storeWhatRuns(ctx context.Context, s *Subject) []Finding {
+	if s.Renderer.Points == nil || s.present == nil || s.scope().AfterAttack() {
+		return nil
+	}
+	// The first point would hide that a lost record had others: see recordKnowsTheStore.
+	if s.ranLast(ctx) || !s.hasPoint(ctx) {
+		return nil
+	}
+	if known, err := s.record(ctx); err != nil || known.Incarnation.Suspended != nil {
+		return nil
+	}
+	if found, err := s.lossOfPlan(ctx, s.plan, s.Manifests); err != nil || !found.Matches {
+		return nil // the next check looks again
+	}
+	// A check renders without keeping the inputs.
+	checked := s.Manifests.Rendered
+	m, err := s.Renderer.RenderFrozen(ctx, s.Manifests.Pin(s.scope()), checked.Commit, checked.Frozen)
+	if err == nil {
+		_, err = s.Renderer.Store(ctx, s.scope(), m, s.now, true)
+	}
+	if err != nil {
+		return warning("the commit that the cluster runs was not stored as a recovery point: "+err.Error(), "")
+	}
+	return nil
+}
+
+// replay renders the point of a name, or the best one if the name is empty.
 func (c *Checker) replay(ctx context.Context, scope recovery.Scope, name string) (*rendering.Result, error) {
 	q, err := c.Renderer.Query(ctx, scope.Side)
 	if err != nil {

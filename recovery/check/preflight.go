@@ -25,6 +25,9 @@ func (c *Checker) CheckRun(ctx context.Context, run *v1beta1.RecoveryRun) (*Resu
 	if err != nil && s.Loss == (teardown.LossFound{}) {
 		return nil, err
 	}
+	if err == nil {
+		s.FallbackFrom = s.fallbackFrom(ctx)
+	}
 	return new(s.Result), err // a copy, because it stays in memory for the whole run
 }
 

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -38,10 +36,10 @@ func provePromotion(ctx context.Context, s *Subject) []Finding {
 	if err != nil {
 		return failure(err)
 	}
-	var originID point.ID
+	var ofOrigin point.Query
 	origin, err := s.PlanNamed(ctx, scope.Namespace, scope.Spec.Source.PromotedFrom.Plan)
 	if origin != nil {
-		originID, err = s.Renderer.StoreID(ctx, client.ObjectKeyFromObject(origin), origin.Spec)
+		ofOrigin, err = s.Renderer.Query(ctx, recovery.PlanScope(origin).Side)
 	}
 	if err != nil {
 		return failure(err)
@@ -49,7 +47,7 @@ func provePromotion(ctx context.Context, s *Subject) []Finding {
 	bounded, cancel := context.WithTimeout(ctx, promotionTimeout)
 	defer cancel()
 	scope.Unpromoted = ""
-	if err := promotion.Prove(bounded, s.Renderer.Points, originID, q.ID, scope.Spec.Source); err != nil {
+	if err := promotion.Prove(bounded, s.Renderer.Points, ofOrigin.ID, q.ID, scope.Spec.Source); err != nil {
 		scope.Unpromoted = text.Shorten(err.Error(), recovery.MaxWaiting)
 	}
 	if s.run != nil {

@@ -1,5 +1,5 @@
 // Package check has the checks that show whether a cluster can be rebuilt. The preflight of a run and refloat check take
-// them from one list, which is in checks.go. No check deletes anything, and those of refloat check only read.
+// them from one list, which is in checks.go. No check deletes anything, and those of refloat check change no cluster.
 //
 // To add a check, write a Func and add a line to that list.
 package check
@@ -123,8 +123,8 @@ type Result struct {
 	Owners []v1beta1.GitOpsOwner
 	// Statement has the consequences of the run that its status does not show.
 	Statement consent.Statement
-	// HasFallback is as in PinnedInputs.
-	HasFallback bool
+	// FallbackFrom is as in PinnedInputs.
+	FallbackFrom v1beta1.Phase
 	// PointUse is set if the run uses a recovery point.
 	PointUse recovery.PointUse
 	// Notes become events. Warnings are those that users must act on during the run, so its phase shows them, too.

@@ -62,7 +62,7 @@ func LastProof(plan *v1beta1.RecoveryPlan) *v1beta1.LastRun {
 		return proof
 	}
 	for _, p := range plan.Status.Points {
-		if p.Verified && p.Time != nil {
+		if p.Verified() && p.Rank != v1beta1.RankRan && p.Time != nil {
 			return &v1beta1.LastRun{Name: p.Run, FinishedAt: *p.Time}
 		}
 	}

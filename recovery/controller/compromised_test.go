@@ -23,6 +23,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/point"
+
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 func withFenceHook(p *v1beta1.RecoveryPlan) {
@@ -97,7 +99,7 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 	if _, err := ReleasePlan(t.Context(), w.store.Store, w.r.Engine, w.planNow(), nil); err == nil || !strings.Contains(err.Error(), "stored during the attack") {
 		t.Errorf("a release before the rebuild: %v", err)
 	}
-	if _, err := NewRegistrar(t.Context(), w.store.Store, &rest.Config{}, w.planNow()); err == nil {
+	if _, err := NewRegistrar(t.Context(), access.ForUser(w.store.Store, ""), &rest.Config{}, w.planNow()); err == nil {
 		t.Error("a hub can get the cluster before the release")
 	}
 	run := w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
@@ -361,13 +363,14 @@ func TestDrillOfARenamedPlan(t *testing.T) {
 
 func TestPointsOfACompromisedPlanDoNotExpire(t *testing.T) {
 	w, _ := attacked(t, nil)
+	w.succeeds(w.start("replacement", v1beta1.OperationRebuild, nil))
 	left := func() int {
 		w.must(w.r.Points.Prune(t.Context(), point.Retention{}))
 		entries, err := w.r.Points.Points.List(t.Context(), w.storeID("dev"))
 		w.must(err)
 		return len(entries)
 	}
-	if n := left(); n != 2 {
+	if n := left(); n != 3 {
 		t.Errorf("%d points are left during the attack", n)
 	}
 	w.unmark()
@@ -379,7 +382,7 @@ func TestPointsOfACompromisedPlanDoNotExpire(t *testing.T) {
 func TestInvalidIdentityDoesNotStopPruning(t *testing.T) {
 	w := newStoring(t, nil)
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
-	w.succeeds(w.start("second", v1beta1.OperationDrill, nil))
+	w.succeeds(w.start("second", v1beta1.OperationRebuild, nil))
 	w.secondPlan("other", func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name = "other" })
 	record := recordOf("other")
 	record.Spec.StoreID, record.Spec.Compromise = "invalid", &v1beta1.Compromise{Since: metav1.NewTime(w.clock.Now()), Replacement: "other"}

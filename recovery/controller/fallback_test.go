@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -25,6 +26,15 @@ func TestTeardownWhileGitIsDown(t *testing.T) {
 		if p := w.succeeds("night").Status.Pinned; p.Point == "" || p.Commit != w.good || len(w.clusters()) > 0 {
 			t.Errorf("the run pinned %+v and left %v", p, w.clusters())
 		}
+	})
+	t.Run("it keeps what the point lacks", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+		w.silenceGit()
+		w.engine.loss = &loss.Preview{Total: 1, Lost: []loss.Item{{What: loss.Object, Class: loss.Lost}}}
+		w.retries(w.start("night", v1beta1.OperationTeardown, w.scheduled))
+		w.clock.Step(time.Minute)
+		w.failsWith("night", v1beta1.ReasonWouldLose, "compared with a recovery point")
 	})
 	t.Run("without a point it deletes nothing", func(t *testing.T) {
 		w := newStoring(t, nil)
@@ -86,7 +96,8 @@ func (w *storing) repeat(policy *v1beta1.FailoverPolicy, name string) string {
 	}
 	w.engine.applyErr = nil
 	w.must(w.store.Store.Delete(w.t.Context(), policy))
-	policy.ResourceVersion, policy.Status.LastOutage().Attempts, policy.Status.LastOutage().OverAt = "", 1, new(metav1.NewMicroTime(w.clock.Now()))
+	policy.ResourceVersion, policy.Status.LastOutage().OverAt = "", new(metav1.NewMicroTime(w.clock.Now()))
+	policy.Status.LastOutage().Attempts++
 	w.must(w.store.Store.Create(w.t.Context(), policy))
 	if policy.Spec.StandbyRef != nil { // the record alone has to allow the repetition
 		w.deleteFinishedRuns()

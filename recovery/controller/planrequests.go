@@ -152,7 +152,7 @@ func (r *requests) do(
 		return planrequest.Answer{}, r.keeper().Mark(ctx, plan, o.Since, point.ReplacementName(plan.Spec.Cluster, r.Clock.Now()))
 	case v1beta1.RequestPreviewPromotion:
 		_, _, refused := r.Live(ctx, plan) // as for the revealing requests
-		return previewPromotion(ctx, r.Access, r.engine, plan, o.Commit, refused)
+		return PreviewPromotion(ctx, r.Access, r.engine, plan, o.Commit, refused)
 	}
 	return planrequest.Answer{}, fmt.Errorf("the controller does not know requests of type %s. Upgrade it", request.Type)
 }
@@ -180,7 +180,7 @@ func (u uncached) Get(ctx context.Context, key client.ObjectKey, o client.Object
 }
 
 func (r *requests) verify(ctx context.Context, plan *v1beta1.RecoveryPlan, o planrequest.Options) (a planrequest.Answer, err error) {
-	v, err := verifyPlan(ctx, r.Access, VerifyOptions{
+	v, err := VerifyPlan(ctx, r.Access, VerifyOptions{
 		Engine: r.engine, Namespace: plan.Namespace, Plan: plan.Name, Thorough: o.Thorough, Points: r.points, storesNoPoint: true,
 		Note: func(note string) { a.Warnings = append(a.Warnings, note) },
 	})
@@ -191,7 +191,7 @@ func (r *requests) verify(ctx context.Context, plan *v1beta1.RecoveryPlan, o pla
 }
 
 func (r *requests) verifyLatest(ctx context.Context, plan *v1beta1.RecoveryPlan) (planrequest.Answer, error) {
-	rendered, v, err := diffPlan(ctx, r.Access, r.engine, plan)
+	rendered, v, err := DiffPlan(ctx, r.Access, r.engine, plan)
 	if err != nil {
 		return planrequest.Answer{}, err
 	}
@@ -203,7 +203,7 @@ func (r *requests) register(ctx context.Context, plan *v1beta1.RecoveryPlan, nam
 	if i < 0 {
 		return a, fmt.Errorf("plan %s has no hub %s in spec.hubs", plan.Name, name)
 	}
-	registrar, err := newRegistrar(ctx, r.Access, nil, plan)
+	registrar, err := NewRegistrar(ctx, r.Access, nil, plan)
 	if err != nil {
 		return a, err
 	}
@@ -231,28 +231,22 @@ func (r *requests) release(ctx context.Context, plan *v1beta1.RecoveryPlan) (a p
 
 // PreviewPromotion returns the commits that a promotion adds, and compares the plan's cluster with the new one. The
 // commit must render, but the cluster may be down: the promotion may be the fix. Then the answer has no verification.
+// It does not read the cluster if there is a reason to refuse that.
 func PreviewPromotion(
-	ctx context.Context, c client.Client, e engine.Engine, plan *v1beta1.RecoveryPlan, commit string,
-) (planrequest.Answer, error) {
-	return previewPromotion(ctx, access.ForUser(c, ""), e, plan, commit, nil)
-}
-
-// previewPromotion does not read the cluster if there is a reason to refuse that.
-func previewPromotion(
 	ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan, commit string, refused error,
 ) (p planrequest.Answer, err error) {
 	if p.Added, p.Forward, err = promotion.Log(ctx, uncached{a.Client, a.Reader}, plan, commit); err != nil {
 		return p, err
 	}
 	plan = promotion.At(plan, commit)
-	m, err := renderNewest(ctx, a, e, plan)
+	m, err := RenderPlan(ctx, a, e, plan)
 	if err != nil {
 		return p, err
 	}
 	p.Commit, p.Warnings = m.Rendered.Commit, m.Rendered.Warnings
 	var v *engine.Verified
 	if err = refused; err == nil {
-		_, v, err = diffPlan(ctx, a, e, plan)
+		_, v, err = DiffPlan(ctx, a, e, plan)
 	}
 	if err != nil {
 		p.Warnings = append(slices.Clone(p.Warnings), fmt.Sprintf("the objects were not compared: %v", err))

@@ -213,7 +213,7 @@ func TestImportedClusterComesBackWithoutGit(t *testing.T) {
 	if !strings.Contains(recovery.PointNote(run), "never verified") || run.Status.Pinned.Commit != w.good {
 		t.Errorf("the run used %+v", run.Status.Pinned)
 	}
-	if points := w.planNow().Status.Points; len(points) != 2 || !points[0].Verified || points[0].Run != "morning" {
+	if points := w.planNow().Status.Points; len(points) != 2 || !points[0].Verified() || points[0].Run != "morning" {
 		t.Errorf("the points are %+v", points)
 	}
 }
@@ -283,7 +283,7 @@ func TestFallback(t *testing.T) {
 			t.Errorf("the run pinned %+v", p)
 		}
 	})
-	t.Run("a commit that fails in Waves is replaced once", func(t *testing.T) {
+	t.Run("a commit that fails in Waves is replaced", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		bad := w.pushCrash()
@@ -295,7 +295,7 @@ func TestFallback(t *testing.T) {
 			s.Schedule = first.Spec.Schedule.DeepCopy()
 			s.Skipped = first.Status.FallbackDue()
 		}
-		if s := w.failsWith(w.start("repeated", v1beta1.OperationRebuild, repeat), v1beta1.ReasonNotApplied).Status; s.Pinned.Commit != w.good || s.FallbackCause != "" {
+		if s := w.failsWith(w.start("repeated", v1beta1.OperationRebuild, repeat), v1beta1.ReasonNotApplied).Status; s.Pinned.Commit != w.good {
 			t.Errorf("the repetition has %+v", s)
 		}
 		w.engine.applyErr = nil

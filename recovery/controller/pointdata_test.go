@@ -37,7 +37,7 @@ func TestNewManagementClusterFindsTheLastBackup(t *testing.T) {
 	if m, err := w.r.FactsOf(namespace, "dev").DataMemory(t.Context()); err != nil || m == nil || !m.Exact || m.Last.Summary != "the last one" {
 		t.Errorf("the memory is %+v, %v", m, err)
 	}
-	if points := w.planNow().Status.Points; len(points) < 2 || !points[0].Verified || points[1].Data != v1beta1.PointBackedUp {
+	if points := w.planNow().Status.Points; len(points) < 2 || !points[0].Verified() || points[1].Data != v1beta1.PointBackedUp {
 		t.Errorf("the points are %+v", points)
 	}
 }

@@ -107,7 +107,7 @@ func TestStatusSaysWhatBecameOfAPoint(t *testing.T) {
 	w.engine.applyErr = recovery.Faultf(v1beta1.ReasonNotApplied, "it crashes")
 	w.failsWith(w.start("drill", v1beta1.OperationDrill, nil), v1beta1.ReasonNotApplied)
 	p := w.planned().Status.Points[0]
-	if p.Operation != v1beta1.OperationRebuild || p.FailedIn != "drill" || p.DeletedAt == nil || p.DeletedAt.Sub(p.Time.Time).Round(time.Hour) != 2*time.Hour {
+	if p.Rank != v1beta1.RankRebuilt || p.FailedIn != "drill" || p.DeletedAt == nil || p.DeletedAt.Sub(p.Time.Time).Round(time.Hour) != 2*time.Hour {
 		t.Errorf("the point is %+v", p)
 	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
@@ -38,12 +37,8 @@ type Registrar struct {
 	post  hook.Poster
 }
 
-// NewRegistrar connects to the cluster of a plan. management is the configuration of c.
-func NewRegistrar(ctx context.Context, c client.Client, management *rest.Config, plan *v1beta1.RecoveryPlan) (*Registrar, error) {
-	return newRegistrar(ctx, access.ForUser(c, management.Host), management, plan)
-}
-
-func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config, plan *v1beta1.RecoveryPlan) (*Registrar, error) {
+// NewRegistrar connects to the cluster of a plan. management is the configuration of a user; nil in the controller.
+func NewRegistrar(ctx context.Context, a *access.Access, management *rest.Config, plan *v1beta1.RecoveryPlan) (*Registrar, error) {
 	plan = plan.DeepCopy()
 	if err := a.ReadMarks(ctx, plan); err != nil {
 		return nil, err

@@ -9,6 +9,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // failedRebuild returns a world whose first rebuild failed in its waves.
@@ -103,7 +105,7 @@ func TestVerifyPlan(t *testing.T) {
 	w.other()
 	verify := func(plan string) (notes []string, err error) {
 		w.t.Helper()
-		_, err = VerifyPlan(t.Context(), w.store.Store, VerifyOptions{
+		_, err = VerifyPlan(t.Context(), access.ForUser(w.store.Store, ""), VerifyOptions{
 			Engine: w.engine, Namespace: namespace, Plan: plan, Note: func(n string) { notes = append(notes, n) },
 		})
 		return notes, err

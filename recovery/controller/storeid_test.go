@@ -29,9 +29,9 @@ import (
 
 func (w *world) storeID(cluster string) point.ID {
 	spec := v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}}
-	id, err := point.Keeper{Access: &access.Access{Reader: w.store.Store}}.StoreID(w.t.Context(), client.ObjectKey{Namespace: namespace}, spec)
+	record, err := point.Keeper{Access: &access.Access{Reader: w.store.Store}}.RecordOf(w.t.Context(), client.ObjectKey{Namespace: namespace}, spec)
 	w.must(err)
-	return id
+	return point.ID(record.StoreID)
 }
 
 // keptAndDown returns a world whose cluster is deleted, after a kept Secret and a recovery point were stored.

@@ -118,7 +118,7 @@ func (r releaser) register(ctx context.Context, plan *v1beta1.RecoveryPlan, rele
 	if len(plan.Spec.Hubs) == 0 {
 		return nil
 	}
-	registrar, err := newRegistrar(ctx, r.Access, nil, plan)
+	registrar, err := NewRegistrar(ctx, r.Access, nil, plan)
 	if err != nil {
 		return err
 	}

@@ -15,6 +15,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/hub"
+
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 const followsBranch = `apiVersion: apiextensions.k8s.io/v1
@@ -112,7 +114,7 @@ func TestFallbackSuspendsGitOpsUntilAFix(t *testing.T) {
 	if m, err := w.r.Renderer.Render(t.Context(), recovery.ScopeOf(run), w.good); err != nil || !m.Rendered.Suspended || m.Differs(run) {
 		t.Errorf("after a restart, the run renders %+v, %v", m, err)
 	}
-	if _, err := NewRegistrar(t.Context(), w.store.Store, &rest.Config{}, w.planNow()); err == nil {
+	if _, err := NewRegistrar(t.Context(), access.ForUser(w.store.Store, ""), &rest.Config{}, w.planNow()); err == nil {
 		t.Error("a hub can get the cluster before the release")
 	}
 	w.staysSuspended("does not pass")

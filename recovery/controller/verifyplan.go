@@ -50,11 +50,7 @@ func (o *VerifyOptions) stores(v *engine.Verified) bool {
 // VerifyPlan compares the live cluster of a plan with the pinned commit of the run that created it, or else
 // with the newest commit. It changes nothing in a cluster. An error means that it is unknown whether the
 // cluster matches.
-func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.Verified, error) {
-	return verifyPlan(ctx, access.ForUser(c, ""), o)
-}
-
-func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine.Verified, error) {
+func VerifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine.Verified, error) {
 	if o.Tell == nil {
 		o.Tell = func(engine.ApplyProgress) {}
 	}
@@ -126,15 +122,9 @@ func renderApplied(
 // DiffPlan compares the live cluster of a plan with the commit that a rebuild would use now. It changes
 // nothing, and needs no earlier run.
 func DiffPlan(
-	ctx context.Context, c client.Client, e engine.Engine, plan *v1beta1.RecoveryPlan,
-) (*engine.Rendered, *engine.Verified, error) {
-	return diffPlan(ctx, access.ForUser(c, ""), e, plan)
-}
-
-func diffPlan(
 	ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan,
 ) (*engine.Rendered, *engine.Verified, error) {
-	live, err := openPlan(ctx, a, e, plan)
+	live, err := OpenPlan(ctx, a, e, plan)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -160,11 +150,7 @@ type LivePlan struct {
 }
 
 // OpenPlan connects to the cluster of a plan and renders its newest commit. It changes nothing.
-func OpenPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1beta1.RecoveryPlan) (*LivePlan, error) {
-	return openPlan(ctx, access.ForUser(c, ""), e, plan)
-}
-
-func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*LivePlan, error) {
+func OpenPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*LivePlan, error) {
 	clusters, obs, err := runningCluster(ctx, a, plan)
 	if err != nil {
 		return nil, err
@@ -173,7 +159,7 @@ func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1be
 	if err != nil {
 		return nil, err
 	}
-	m, err := renderNewest(ctx, a, e, plan)
+	m, err := RenderPlan(ctx, a, e, plan)
 	if err != nil {
 		return nil, err
 	}
@@ -195,15 +181,7 @@ func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1be
 }
 
 // RenderPlan renders the newest commit of a plan. Its cluster does not have to run.
-func RenderPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1beta1.RecoveryPlan) (*engine.Rendered, error) {
-	m, err := renderNewest(ctx, access.ForUser(c, ""), e, plan)
-	if err != nil {
-		return nil, err
-	}
-	return m.Rendered, nil
-}
-
-func renderNewest(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*rendering.Result, error) {
+func RenderPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*rendering.Result, error) {
 	return (&rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}).Render(ctx, recovery.PlanScope(plan), "")
 }
 

@@ -30,13 +30,9 @@ func firstPoint(ctx context.Context, renderer *rendering.Renderer, scope recover
 	case renderer.Points == nil:
 		return note + "To store it as a recovery point, add --store and --store-key, or run a drill."
 	}
-	p, err := renderer.Point(ctx, scope, m, renderer.Clock.Now())
-	if err == nil {
-		p.Verified = true
-		p.Name, err = renderer.AddPoint(ctx, p)
-	}
+	name, err := renderer.Store(ctx, scope, m, renderer.Clock.Now(), true)
 	if err != nil {
 		return note + "No recovery point was stored: " + err.Error()
 	}
-	return note + "It is now recovery point " + p.Name + "."
+	return note + "It is now recovery point " + name + "."
 }

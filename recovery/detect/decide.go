@@ -149,7 +149,7 @@ func Decide(o Observation) Decision {
 	}
 	if (d.Action == Rest || d.Action == Request) && repeats(o) {
 		d.Action = Repeat
-		d.Message = fmt.Sprintf("run %s could not bring up commit %.12s, so the last verified recovery point is used",
+		d.Message = fmt.Sprintf("run %s could not bring up commit %.12s, so a recovery point is used",
 			o.Failed.Name, o.Failed.Status.FallbackDue().Commit)
 	}
 	if how, changed := resolution(o, verdict); changed && d.Action == Rest {
@@ -162,8 +162,8 @@ func Decide(o Observation) Decision {
 // may have repaired the cluster by hand.
 const repeatWithin = time.Hour
 
-// repeats reports whether the failed run is repeated. The cooldown and the attempts do not apply, because the
-// repetition has no fallback of its own. That run itself checks holds, and what other runs have done since.
+// repeats reports whether the failed run is repeated. The cooldown and the attempts do not apply, because
+// v1beta1.MaxTried limits the repetitions. That run itself checks holds, and what other runs have done since.
 func repeats(o Observation) bool {
 	if o.Failed == nil || o.Problem != "" || o.CannotAct != "" || o.Policy.Spec.Suspend {
 		return false

@@ -71,6 +71,8 @@ type Rendered struct {
 	Digest, ClusterDigest string
 	// RebuildDigest is for both as a rebuild renders them, without the changes for a drill.
 	RebuildDigest string
+	// Replayed is true if the inputs are those of a recovery point.
+	Replayed bool
 	// ClusterPathDigest is ClusterDigest without the directories of a switch. The two differ only in a failover.
 	ClusterPathDigest string
 	// State are the rendered workload objects. There is at least one.

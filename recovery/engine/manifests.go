@@ -170,11 +170,12 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: suspended, Makers: expanded.Makers,
 	}
 	r.RebuildDigest = fmt.Sprintf("%x", sha256.Sum256([]byte(expanded.Digest+cluster.liveDigest)))
-	if request.Replay == nil {
+	r.Replayed = request.Replay != nil
+	if !r.Replayed {
 		r.Logins = expanded.Logins
 	}
 	fromMirror := len(request.Mirrors) > 0 || len(src.Mirrors) > 0 && snapshot.From != snapshot.URL
-	r.forDrill, r.fromCopy = request.Drill != nil, request.Replay != nil || fromMirror
+	r.forDrill, r.fromCopy = request.Drill != nil, r.Replayed || fromMirror
 	r.Warnings = slices.Concat(
 		pastPromotionInRun(src, state.Sources, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub),
 		snapshot.Warnings, manifests.Lines(state.Warnings), graph.warnings,

@@ -25,14 +25,11 @@ func (l *Library) Add(ctx context.Context, p Point) (string, error) {
 		}
 	}
 	m := &manifest{Format: format, Point: p}
-	if len(entries) > 0 {
-		m.Previous = entries[0].file.signature
-	}
 	// A point must not carry the objects of a repository that the plan had before.
 	if len(entries) == 0 || entries[0].Repository != p.Spec.Source.URL {
 		entries = l.related(&p)
 	}
-	earlier, err := l.earlierPacks(ctx, entries)
+	earlier, err := New(l.files, l.key.withoutOlder()).earlierPacks(ctx, entries)
 	if err == nil {
 		err = l.addBlobs(ctx, m, earlier)
 	}
@@ -67,7 +64,7 @@ func (l *Library) confirm(ctx context.Context, e *Entry) error {
 }
 
 func (p *Point) repeats(e Entry) bool {
-	return e.Run == p.Run && e.Time.Equal(p.Time) && e.Commit == p.Commit && e.Verified == p.Verified
+	return e.Run == p.Run && e.Time.Equal(p.Time) && e.Commit == p.Commit && e.Rank == p.Rank()
 }
 
 // related returns the known points of the same namespace and repository, the newest first. The first point of a

@@ -29,7 +29,7 @@ func TestPointsOfAnAttack(t *testing.T) {
 		"by name, while marked":    {Query{PointSelector: named.PointSelector, CompromisedSince: day(3)}, nil},
 	} {
 		var got []string
-		for _, e := range candidates(entries, test.q) {
+		for _, e := range test.q.Candidates(entries) {
 			got = append(got, e.Name)
 		}
 		if !slices.Equal(got, test.want) {

@@ -21,24 +21,45 @@ type Query struct {
 	// Plan is the plan of that cluster now, for messages.
 	Plan types.NamespacedName
 	v1beta1.PointSelector
-	// Newest does not prefer verified points.
+	// Newest ignores the ranks.
 	Newest bool
-	// Failed is a commit that does not come up. Its points are excluded, unless they were verified.
-	Failed string
+	// Tried has a digest, a digest of a cluster path or a commit for each run that has just failed.
+	Tried []string
+	// TriedAt is when the last of them ended. A later point is newer evidence. With a zero time, there is none.
+	TriedAt time.Time
 	// CompromisedSince excludes the points with inputs of this time or later; zero for none.
 	CompromisedSince time.Time
 }
 
 // Allows reports whether an entry that can be read matches.
 func (q Query) Allows(e Entry) bool {
-	if (e.Suspect || e.IsCopy()) && q.Name == "" || !e.Predates(q.CompromisedSince) || q.excludes(e) {
+	if (e.Suspect || e.IsCopy()) && q.Name == "" || !e.Predates(q.CompromisedSince) {
 		return false
 	}
 	early := q.Before == nil || e.Time.Before(q.Before.Time)
 	return strings.HasPrefix(e.Commit, q.Commit) && early
 }
 
-func (q Query) excludes(e Entry) bool { return q.Failed != "" && e.Commit == q.Failed && !e.Verified }
+// After returns the query for the time after one more failure.
+func (q Query) After(failed string) Query {
+	q.Tried, q.TriedAt = append(slices.Clip(q.Tried), failed), time.Time{}
+	return q
+}
+
+// HasFailed reports whether the manifests of a point have just failed. Those that were rebuilt before get a second
+// try, because the cause has probably passed, and other manifests would be older.
+func (q Query) HasFailed(e Entry) bool {
+	if !q.TriedAt.IsZero() && e.Time.After(q.TriedAt) {
+		return false
+	}
+	failures := 0
+	for _, tried := range q.Tried {
+		if tried == e.Digest || tried == e.ClusterDigest || tried == e.Commit {
+			failures++
+		}
+	}
+	return failures > 1 || failures == 1 && e.Rank != v1beta1.RankRebuilt
+}
 
 // Predates reports whether all inputs of a point are older than an attack. It is true for a zero time.
 func (e Entry) Predates(attack time.Time) bool {
@@ -57,24 +78,43 @@ func markSuspects(entries []Entry) {
 	}
 }
 
-// candidates returns the points that a query allows, the best first: verified ones before the others,
-// then newer ones before older ones. entries has the newest first.
-func candidates(entries []Entry, q Query) []Entry {
-	var verified, others []Entry
+// Candidates returns the points that a query allows, the best first. entries has the newest first.
+func (q Query) Candidates(entries []Entry) (allowed []Entry) {
 	for _, e := range entries {
-		switch {
-		case q.Name != "" && e.Name != q.Name:
-		case e.Err != nil:
-			verified = append(verified, e) // it may have been the best, so users must learn about it
-		case !q.Allows(e):
-		case e.Verified || q.Newest:
-			verified = append(verified, e)
-		default:
-			others = append(others, e)
+		named := q.Name == "" || e.Name == q.Name
+		if named && (e.Err != nil || q.Allows(e)) {
+			allowed = append(allowed, e)
 		}
 	}
-	return slices.Concat(verified, others)
+	return q.sorted(allowed)
 }
+
+// ranks has the best evidence first.
+var ranks = []v1beta1.PointRank{v1beta1.RankRebuilt, v1beta1.RankDrilled, v1beta1.RankRan, v1beta1.RankRendered}
+
+// sorted orders points that have the newest first: what the cluster ran last, then the others by rank, and at the end
+// what has just failed.
+func (q Query) sorted(entries []Entry) []Entry {
+	rungs := make([][]Entry, len(ranks)+2)
+	top := true // no point was found yet that the cluster has run
+	for _, e := range entries {
+		rung := 1 + slices.Index(ranks, e.Rank)
+		switch {
+		case e.Err != nil && top: // it may have been the best, so users must learn about it
+		case e.Err != nil:
+			rung = 1
+		case q.HasFailed(e):
+			rung = len(ranks) + 1
+		case q.Newest, top && e.RanForReal():
+			rung, top = 0, false
+		}
+		rungs[rung] = append(rungs[rung], e)
+	}
+	return slices.Concat(rungs...)
+}
+
+// RanForReal reports whether a cluster other than the copy of a drill has matched the point.
+func (e Entry) RanForReal() bool { return e.Rank == v1beta1.RankRebuilt || e.Rank == v1beta1.RankRan }
 
 // Choose loads the best point that the query allows. skipped is why a better one could not be
 // used; nil if there was none. If no point can be used, the error wraps ErrUnusable. Other errors may pass,
@@ -84,7 +124,7 @@ func (l *Library) Choose(ctx context.Context, q Query) (p *Point, skipped, err e
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, e := range candidates(entries, q) {
+	for _, e := range q.Candidates(entries) {
 		if err = e.Err; err == nil {
 			p, err = l.Load(ctx, e)
 		}

@@ -22,12 +22,7 @@ func (p *Point) aboutData() v1beta1.PointData {
 }
 
 // IsCopy reports whether AddData stored the point. Such a point is chosen only by its name.
-func (e Entry) IsCopy() bool { return e.remembers && !e.Verified }
-
-// decidesData reports whether a point replaces what earlier ones say about the data.
-func (e Entry) decidesData() bool {
-	return e.IsCopy() || e.Verified && e.Operation != v1beta1.OperationDrill
-}
+func (e Entry) IsCopy() bool { return e.remembers && e.Rank == v1beta1.RankRendered }
 
 // AddData records a last backup, or that writes went on after the one that the store knows. It copies the newest
 // point that q allows, so no manifests enter the store that a preflight has not let in.
@@ -36,7 +31,8 @@ func (l *Library) AddData(ctx context.Context, q Query, run string, m data.Memor
 		now = m.At // a repeated call stores nothing
 	} else {
 		entries, err := l.List(ctx, q.ID)
-		if i := slices.IndexFunc(entries, Entry.decidesData); err != nil || i < 0 || entries[i].Data != v1beta1.PointBackedUp {
+		i := slices.IndexFunc(entries, func(e Entry) bool { return e.decidesData })
+		if err != nil || i < 0 || entries[i].Data != v1beta1.PointBackedUp {
 			return err
 		}
 	}
@@ -56,7 +52,7 @@ func (l *Library) AddData(ctx context.Context, q Query, run string, m data.Memor
 // then not exact.
 func (l *Library) Recall(ctx context.Context, q Query, known *data.Memory) (*data.Memory, error) {
 	entries, err := l.List(ctx, q.ID)
-	entries = slices.DeleteFunc(entries, func(e Entry) bool { return e.Err == nil && !e.decidesData() })
+	entries = slices.DeleteFunc(entries, func(e Entry) bool { return e.Err == nil && !e.decidesData })
 	i := slices.IndexFunc(entries, func(e Entry) bool { return e.Err == nil && !e.Suspect && e.Predates(q.CompromisedSince) })
 	if err != nil || i < 0 {
 		return nil, err

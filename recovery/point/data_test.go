@@ -85,8 +85,8 @@ func TestBackupsChangeNoChoice(t *testing.T) {
 	}
 	add(t, l, verifiedWith(5, v1beta1.OperationDrill, nil))
 	must(t, l.Prune(t.Context(), Retention{Count: 1}, night(9)))
-	if entries, err = l.List(t.Context(), shopID); err != nil || len(entries) != 2 || !entries[1].Time.Equal(night(3)) {
-		t.Errorf("want the drill and the last backup, got %+v, %v", entries, err)
+	if entries, err = l.List(t.Context(), shopID); err != nil || len(entries) != 3 || !entries[1].Time.Equal(night(3)) {
+		t.Errorf("want the drill, the last backup and the rebuild, got %+v, %v", entries, err)
 	}
 }
 

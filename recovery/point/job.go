@@ -64,12 +64,6 @@ func inherit(record *v1beta1.ClusterRecordSpec, from v1beta1.ClusterRecordSpec) 
 	}
 }
 
-// StoreID returns the identity in the store of a plan's cluster.
-func (k Keeper) StoreID(ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec) (ID, error) {
-	record, err := k.RecordOf(ctx, plan, spec)
-	return ID(record.StoreID), err
-}
-
 // PinID writes the identity of a plan's cluster into its record, and returns it. It comes before each write to the
 // store, or the files would be lost when a restore gives the record another UID. change may change more of the record.
 func (k Keeper) PinID(
@@ -93,10 +87,14 @@ func (k Keeper) PinID(
 	return id, err
 }
 
-// Query returns the query for the last verified recovery point of a plan.
+// Query returns the query for the best recovery point of a plan.
 func (k Keeper) Query(ctx context.Context, side recovery.Side) (Query, error) {
-	id, err := k.StoreID(ctx, side.Key(), side.Spec)
-	return Query{ID: id, Plan: side.Key(), CompromisedSince: side.CompromisedSince}, err
+	record, err := k.RecordOf(ctx, side.Key(), side.Spec)
+	q := Query{ID: ID(record.StoreID), Plan: side.Key(), CompromisedSince: side.CompromisedSince}
+	if failed := record.FailedCommit; failed != nil {
+		q.Tried, q.TriedAt = failed.Tried, failed.FinishedAt.Time
+	}
+	return q, err
 }
 
 // ChoosePoint is Library.Choose. If no point can be used, the error is a Fault.

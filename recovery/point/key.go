@@ -13,6 +13,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"slices"
 	"time"
 
 	"filippo.io/age"
@@ -41,7 +42,7 @@ func (u unusable) Error() string      { return string(u) }
 func (unusable) Is(target error) bool { return target == ErrUnusable }
 
 const (
-	errOtherKey unusable = "it is damaged, or was written with another key; if that key is yours, give it to the controller with --store-key"
+	errOtherKey unusable = "it is damaged, or was written with another key; if that key is yours, add it to the file of --store-key"
 	errDamaged  unusable = "it is damaged, or was not written by Refloat"
 	errMissing  unusable = "it is missing"
 	errNewer    unusable = "it was written by a newer version of Refloat; upgrade the controller"
@@ -52,6 +53,8 @@ const (
 type Key struct {
 	identity *age.X25519Identity
 	signing  []byte
+	// older only reads what was written before a rotation; nil if there was none.
+	older *Key
 	// file is where the next process reads the key; empty if that is unknown.
 	file string
 	// All runs share the encoders, because each takes megabytes. pointEncoder has the dictionary for points.
@@ -95,30 +98,37 @@ func (l *Library) CheckKey(ctx context.Context) error {
 }
 
 func (k *Key) checkFile() error {
-	if now, err := ReadKey(k.file); err != nil || !hmac.Equal(now.signing, k.signing) {
-		return fmt.Errorf("%s is gone or has another key, so no recovery point could be read after a restart of the controller. "+
-			"Restore your copy of the key", k.file)
+	for now, _ := ReadKey(k.file); now != nil; now = now.older {
+		if hmac.Equal(now.signing, k.signing) {
+			return nil
+		}
 	}
-	return nil
+	return fmt.Errorf("%s is gone or has another key, so no recovery point could be read after a restart of the controller. "+
+		"Restore your copy of the key", k.file)
 }
 
-// ParseKey reads a file that age-keygen wrote. Its errors do not quote the file.
-func ParseKey(file []byte) (*Key, error) {
-	invalid := errors.New("it must have exactly one private key of age, which starts with AGE-SECRET-KEY-1. Create one with age-keygen")
+// ParseKey reads a file with the output of age-keygen. The first key writes, and all read. Its errors do not quote the file.
+func ParseKey(file []byte) (key *Key, err error) {
+	invalid := errors.New("it must have only private keys of age, which start with AGE-SECRET-KEY-1. Create one with age-keygen")
 	identities, err := age.ParseIdentities(bytes.NewReader(file))
-	if err != nil || len(identities) != 1 {
+	if err != nil {
 		return nil, invalid
 	}
-	identity, ok := identities[0].(*age.X25519Identity)
-	if !ok {
-		return nil, invalid
+	for _, parsed := range slices.Backward(identities) {
+		identity, ok := parsed.(*age.X25519Identity)
+		if !ok {
+			return nil, invalid
+		}
+		key = &Key{identity: identity, older: key}
+		if key.signing, err = hkdf.Key(sha256.New, []byte(identity.String()), nil, "refloat.dev/recovery-points", sha256.Size); err != nil {
+			return nil, err
+		}
 	}
-	signing, err := hkdf.Key(sha256.New, []byte(identity.String()), nil, "refloat.dev/recovery-points", sha256.Size)
-	encoder, encoderErr := newEncoder()
-	pointEncoder, pointErr := newEncoder(
+	var pointErr error
+	key.encoder, err = newEncoder()
+	key.pointEncoder, pointErr = newEncoder(
 		zstd.WithEncoderDictRaw(usualPointID, []byte(usualPoint)), zstd.WithEncoderLevel(zstd.SpeedBetterCompression))
-	key := &Key{identity: identity, signing: signing, encoder: encoder, pointEncoder: pointEncoder}
-	return key, errors.Join(err, encoderErr, pointErr)
+	return key, errors.Join(err, pointErr)
 }
 
 // NewKeyFile returns the content of a file with a new key.
@@ -145,6 +155,14 @@ func (k *Key) sign(purpose string, content []byte) string {
 	mac.Write([]byte(purpose + "\x00"))
 	mac.Write(content)
 	return hex.EncodeToString(mac.Sum(nil)[:16])
+}
+
+// withoutOlder returns a Key that reads no file of an older one. What is written after a rotation must not depend on
+// such a file, so that the older key can be removed.
+func (k *Key) withoutOlder() *Key {
+	alone := *k
+	alone.older = nil
+	return &alone
 }
 
 // blobPrefix differs for each key, so that a controller never deletes the blobs of another key.
@@ -191,9 +209,12 @@ const window = 2 << 20
 // open reverses seal, and checks the signature.
 func (k *Key) open(file []byte, purpose, signature string) ([]byte, error) {
 	decrypted, err := age.Decrypt(bytes.NewReader(file), k.identity)
-	if _, other := errors.AsType[*age.NoIdentityMatchError](err); other {
+	switch _, other := errors.AsType[*age.NoIdentityMatchError](err); {
+	case other && k.older != nil:
+		return k.older.open(file, purpose, signature)
+	case other:
 		return nil, errOtherKey
-	} else if err != nil {
+	case err != nil:
 		return nil, errDamaged
 	}
 	decompressed, err := zstd.NewReader(decrypted,

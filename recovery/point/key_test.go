@@ -5,10 +5,13 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestPointWithALaterDictionaryIsNotCalledDamaged(t *testing.T) {
@@ -22,6 +25,44 @@ func TestPointWithALaterDictionaryIsNotCalledDamaged(t *testing.T) {
 	must(t, errors.Join(err, encoder.Close(), encrypted.Close()))
 	if _, err := key.open(file.Bytes(), forPoint, key.sign(forPoint, content)); !errors.Is(err, errNewer) {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestRotation(t *testing.T) {
+	files := &memory{files: map[string][]byte{}}
+	with := func(keys ...[]byte) *Library {
+		key, err := ParseKey(slices.Concat(keys...))
+		must(t, err)
+		return New(files, key)
+	}
+	old, errOld := NewKeyFile()
+	next, errNext := NewKeyFile()
+	must(t, errors.Join(errOld, errNext))
+	q := Query{ID: shopID, Plan: shop}
+	add(t, with(old), pointOn(0))
+	keep(t, with(old), q, night(0), "state=1")
+
+	both := with(next, old)
+	wantWhole(t, both, pointOn(0))
+	wantKept(t, both, q, "state=1")
+	add(t, both, pointOn(1))
+	keep(t, both, q, night(1), "state=1")
+	wantWhole(t, with(next), pointOn(1))
+	wantKept(t, with(next), q, "state=1")
+
+	prune := func(r Retention) {
+		for range 2 {
+			must(t, both.Prune(t.Context(), r, night(9)))
+		}
+	}
+	prune(Retention{Count: 2})
+	p, _, err := with(next, old).Choose(t.Context(), Query{ID: shopID, PointSelector: v1beta1.PointSelector{Commit: "0000000"}})
+	if err != nil {
+		t.Errorf("the old point is %+v: %v", p, err)
+	}
+	prune(Retention{Count: 1})
+	if left := files.named(both.key.older.blobPrefix()); len(left) > 0 {
+		t.Errorf("the blobs of the old key are left: %v", left)
 	}
 }
 

@@ -65,13 +65,13 @@ func InUse(ctx context.Context, files Files) (bool, error) {
 // Entry is a point in a listing.
 type Entry struct {
 	// These are as in Point. With Err, only Name is set.
-	Name, Run, Commit string
-	ID                ID
+	Name, Run, Commit     string
+	Digest, ClusterDigest string
+	ID                    ID
 	// Repository is that of the plan at that time.
 	Repository string
 	Time       time.Time
-	Verified   bool
-	Operation  v1beta1.Operation
+	Rank       v1beta1.PointRank
 	Simulated  bool
 	Promoted   string
 	// Data is as in v1beta1.RecoveryPoint.
@@ -90,6 +90,8 @@ type Entry struct {
 	compromisedSince time.Time
 	// remembers is true if the point has Point.Data.
 	remembers bool
+	// decidesData is true if the point replaces what earlier ones say about the data.
+	decidesData bool
 }
 
 // Listed returns the entry as the status of a plan has it, without Err.
@@ -97,10 +99,9 @@ func (e Entry) Listed() v1beta1.RecoveryPoint {
 	p := v1beta1.RecoveryPoint{
 		Name:      e.Name,
 		Commit:    e.Commit,
-		Verified:  e.Verified,
+		Rank:      e.Rank,
 		Suspect:   e.Suspect,
 		Run:       e.Run,
-		Operation: e.Operation,
 		Simulated: e.Simulated,
 		Data:      e.Data,
 	}
@@ -143,11 +144,13 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 	} else if err != nil {
 		return err
 	}
-	e.Run, e.Commit, e.Time, e.Verified = m.Run, m.Commit, m.Time, m.Verified
-	e.Operation, e.Simulated, e.Promoted = m.Operation, m.Simulated, m.Promoted
+	e.Run, e.Commit, e.Time, e.Rank = m.Run, m.Commit, m.Time, m.Rank()
+	e.Digest, e.ClusterDigest = m.Digest, m.ClusterDigest
+	e.Simulated, e.Promoted = m.Simulated, m.Promoted
 	e.ID, e.plan, e.Repository = m.ID, m.Plan, m.Spec.Source.URL
 	e.cluster, e.compromisedSince = m.Spec.Cluster.Name, m.CompromisedSince
 	e.blobs, e.Data, e.remembers = m.blobs(), m.aboutData(), m.Data != nil
+	e.decidesData = e.IsCopy() || m.Operation != "" && m.Operation != v1beta1.OperationDrill
 	l.entries.Store(e.file, *e)
 	return nil
 }
@@ -212,7 +215,12 @@ func (l *Library) packs(ctx context.Context, signatures []string) ([]pack, error
 }
 
 func (l *Library) blob(ctx context.Context, signature string) ([]byte, error) {
-	return l.read(ctx, l.key.blobPrefix()+signature, forBlob, signature)
+	for key := l.key; ; key = key.older {
+		content, err := l.read(ctx, key.blobPrefix()+signature, forBlob, signature)
+		if key.older == nil || !errors.Is(err, errMissing) {
+			return content, err
+		}
+	}
 }
 
 // read returns the content of a file if it has the signature.

@@ -38,10 +38,10 @@ type Point struct {
 	// Run stored the point at Time. Its report has the attestation, and is a file of its own.
 	Run  string    `json:"run"`
 	Time time.Time `json:"time"`
-	// Verified is true if a cluster was made from the point and matched it. Otherwise the point has only
-	// passed a preflight.
+	// Verified is true if a cluster matched the point. Otherwise the point has only passed a preflight.
 	Verified bool `json:"verified,omitempty"`
-	// Operation is that of the Run that verified the point. Simulated is true if its cluster ran no containers.
+	// Operation is that of the Run that verified the point; empty if the cluster had followed Git to it. Simulated is
+	// true if the cluster ran no containers.
 	Operation v1beta1.Operation `json:"operation,omitempty"`
 	Simulated bool              `json:"simulated,omitempty"`
 	// CompromisedSince is that of the plan's mark at Time; zero without one. All inputs of the point are older.
@@ -53,17 +53,31 @@ type Point struct {
 	// These are as in v1beta1.PinnedInputs.
 	Commit  string                 `json:"commit"`
 	Sources []v1beta1.PinnedSource `json:"sources,omitempty"`
+	// Digest and ClusterDigest are RebuildDigest and ClusterPathDigest of the rendering.
+	Digest        string `json:"digest,omitempty"`
+	ClusterDigest string `json:"clusterDigest,omitempty"`
 	// Restored is what the verified cluster got. Data is what was known of the data of the plan's cluster at Time;
 	// a drill does not set it. A point that has Data and is not verified is a copy: see Library.AddData.
 	Restored *v1beta1.DataRecord `json:"restored,omitempty"`
 	Data     *data.Memory        `json:"data,omitempty"`
-	// Previous is the signature of the plan's point before this one. The Library sets it.
-	Previous string `json:"previous,omitempty"`
 
 	// Setting is what surrounds the manifests.
 	Setting Setting `json:"-"`
 	// Inputs are the commits, charts and artifacts.
 	Inputs *inputs.Content `json:"-"`
+}
+
+// Rank returns the evidence that the point works. A failover may have found its standby running, so it proves no rebuild.
+func (p *Point) Rank() v1beta1.PointRank {
+	switch {
+	case !p.Verified:
+		return v1beta1.RankRendered
+	case p.Operation == v1beta1.OperationRebuild:
+		return v1beta1.RankRebuilt
+	case p.Operation == v1beta1.OperationDrill:
+		return v1beta1.RankDrilled
+	}
+	return v1beta1.RankRan
 }
 
 // manifest is the file of a point. It names blobs by their signatures.

@@ -117,7 +117,8 @@ func objectsOf(contents ...string) map[string][]byte {
 // pointOn returns the verified point of a day. All days have one object and one chart in common.
 func pointOn(n int) Point {
 	return Point{
-		ID: shopID, Plan: shop, Run: fmt.Sprint("run-", n), Time: start.Add(time.Duration(n) * day), Verified: true, Commit: strings.Repeat(fmt.Sprint(n%10), 40),
+		ID: shopID, Plan: shop, Run: fmt.Sprint("run-", n), Time: start.Add(time.Duration(n) * day), Verified: true, Operation: v1beta1.OperationRebuild,
+		Commit: strings.Repeat(fmt.Sprint(n%10), 40),
 		Inputs: &inputs.Content{Objects: objectsOf("password: canary, in every commit", fmt.Sprint("commit ", n)), Files: map[string][]byte{"chart web": []byte("canary chart")}},
 	}
 }
@@ -180,10 +181,6 @@ func TestAddAndChoose(t *testing.T) {
 		if p, _, err := l.Choose(t.Context(), q); !errors.Is(err, ErrUnusable) {
 			t.Errorf("%+v gave %+v, %v", q, p, err)
 		}
-	}
-	second, _, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop, PointSelector: v1beta1.PointSelector{Commit: "1111111"}})
-	if err != nil || !strings.HasSuffix(first, second.Previous[:shortSignature]) {
-		t.Errorf("the point after %s is %+v: %v", first, second, err)
 	}
 	for name, file := range files.files {
 		if all := name + string(file); strings.Contains(all, "canary") || strings.Contains(all, "shop") {
@@ -338,7 +335,7 @@ func TestBlobIsDeletedOnlyByTheSecondPrune(t *testing.T) {
 
 func TestExpired(t *testing.T) {
 	for _, test := range []struct {
-		// points has the newest first, one for each day: v is verified, u is not, x cannot be read.
+		// points has the newest first, one for each day: v is rebuilt, r ran, d is drilled, u is rendered, x cannot be read.
 		points, want string
 		retention    Retention
 	}{
@@ -347,10 +344,11 @@ func TestExpired(t *testing.T) {
 		{"uuvv", "u-v-", Retention{Count: 1}},
 		{"xxvvv", "xxvv-", Retention{Count: 2}},
 		{"uu", "u-", Retention{}},
+		{"rrddvv", "r-d-v-", Retention{Count: 1}},
 	} {
 		var entries []Entry
 		for i, kind := range test.points {
-			e := Entry{Time: start.Add(-time.Duration(i) * day), Verified: kind == 'v'}
+			e := Entry{Time: start.Add(-time.Duration(i) * day), Rank: ranks[max(strings.IndexRune("vdru", kind), 0)]}
 			if kind == 'x' {
 				e.Err = errDamaged
 			}

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Retention says how long points stay. A point is deleted only if both limits allow it.
@@ -19,17 +21,20 @@ type Retention struct {
 	Exempt map[ID]bool
 }
 
-// expired returns the points of one cluster that may be deleted. entries has the newest first. The last verified
-// point stays, and the one that Recall needs. A copy does not count, and goes with the point before it. Each point
+// expired returns the points of one cluster that may be deleted. entries has the newest first. The newest verified
+// point of each rank stays, and the one that Recall needs. A copy does not count, and goes with the point before it. Each point
 // that cannot be read stays and does not count, so forged files push nothing out.
 func (r Retention) expired(entries []Entry, now time.Time) (old []Entry) {
-	count, verified, decided := 0, false, false
+	count, decided := 0, false
+	kept := map[v1beta1.PointRank]bool{v1beta1.RankRendered: true}
 	for _, e := range entries {
 		if e.Err != nil || r.Exempt[e.ID] {
 			continue
 		}
-		last := e.Verified && !verified || e.remembers && !decided
-		verified, decided = verified || e.Verified, decided || e.decidesData()
+		newestOfRank := !kept[e.Rank] && !e.Suspect // it would no longer be suspect once the later points are gone
+		last := newestOfRank || e.remembers && !decided
+		kept[e.Rank] = kept[e.Rank] || newestOfRank
+		decided = decided || e.decidesData
 		if count >= max(r.Count, 1) && now.Sub(e.Time) > r.Age && !last {
 			old = append(old, e)
 		}
@@ -52,6 +57,7 @@ func (l *Library) Prune(ctx context.Context, r Retention, now time.Time) error {
 		byCluster[e.file.owner] = append(byCluster[e.file.owner], e)
 	}
 	for _, entries := range byCluster {
+		markSuspects(entries)
 		if err := l.pruneCluster(ctx, entries, r.expired(entries, now)); err != nil {
 			return err
 		}
@@ -65,8 +71,7 @@ func (l *Library) pruneCluster(ctx context.Context, entries, old []Entry) error 
 		return nil
 	}
 	readable := slices.DeleteFunc(slices.Clone(entries), func(e Entry) bool { return e.Err != nil })
-	best := readable[max(slices.IndexFunc(readable, func(e Entry) bool { return e.Verified }), 0)]
-	if _, err := l.Load(ctx, best); errors.Is(err, ErrUnusable) {
+	if _, err := l.Load(ctx, Query{}.sorted(readable)[0]); errors.Is(err, ErrUnusable) {
 		return nil
 	} else if err != nil {
 		return err
@@ -90,9 +95,13 @@ func (l *Library) pruneBlobs(ctx context.Context) error {
 	defer cancel()
 	before := l.unused
 	l.unused = nil
-	names, err := l.files.List(ctx, l.key.blobPrefix())
-	if err != nil {
-		return fmt.Errorf("list the blobs: %w", err)
+	var names []string
+	for key := l.key; key != nil; key = key.older {
+		ofKey, err := l.files.List(ctx, key.blobPrefix())
+		if err != nil {
+			return fmt.Errorf("list the blobs: %w", err)
+		}
+		names = append(names, ofKey...)
 	}
 	points, err := l.list(ctx, pointPrefix)
 	if err != nil {
@@ -108,7 +117,7 @@ func (l *Library) pruneBlobs(ctx context.Context) error {
 		}
 	}
 	l.unused = map[string]bool{}
-	unused := slices.DeleteFunc(names, func(name string) bool { return used[strings.TrimPrefix(name, l.key.blobPrefix())] })
+	unused := slices.DeleteFunc(names, func(name string) bool { return used[name[strings.LastIndex(name, "-")+1:]] })
 	for _, name := range unused {
 		l.unused[name] = true
 	}

@@ -70,7 +70,9 @@ func (l *Library) AddSecrets(ctx context.Context, q Query, names []v1beta1.KeptS
 		if held.allowedBy(q) {
 			next.Secrets = Pick(names, slices.Concat(live, held.Secrets))
 			if i == len(files)-1 && equality.Semantic.DeepEqual(next.Secrets, held.Secrets) {
-				return nil
+				if _, err := New(l.files, l.key.withoutOlder()).secrets(ctx, file); !errors.Is(err, ErrUnusable) {
+					return err
+				}
 			}
 			break
 		}

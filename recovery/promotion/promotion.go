@@ -39,7 +39,7 @@ func Candidates(
 ) []Candidate {
 	var all, uncounted []Candidate
 	for _, p := range origin.Status.Points {
-		if !p.Verified || p.Time == nil {
+		if p.Rank == v1beta1.RankRendered || p.Time == nil {
 			continue
 		}
 		if err := counts(p, src, origin.Spec.Source.URL); err != nil {
@@ -70,7 +70,7 @@ func counts(p v1beta1.RecoveryPoint, src v1beta1.GitSource, repository string) e
 	switch {
 	case !engine.IsRepository(src, repository):
 		return fmt.Errorf("recovery point %s is of another repository", p.Name)
-	case !p.Verified || p.Operation != v1beta1.OperationRebuild: // a drill changes the manifests
+	case p.Rank != v1beta1.RankRebuilt: // a drill changes the manifests
 		return fmt.Errorf("recovery point %s is not of a verified rebuild", p.Name)
 	case p.Suspect:
 		return fmt.Errorf("recovery point %s was stored during an attack", p.Name)
@@ -97,7 +97,7 @@ func verifiedFor(p v1beta1.RecoveryPoint, running v1beta1.KnownIncarnation, now 
 // isOf reports whether a point is that of the rebuild that created a cluster.
 func isOf(p v1beta1.RecoveryPoint, cluster v1beta1.KnownIncarnation) bool {
 	made := cluster.Rebuilt
-	return made != nil && p.Operation == v1beta1.OperationRebuild && p.Time != nil && made.At.Unix() == p.Time.Unix()
+	return made != nil && p.Rank == v1beta1.RankRebuilt && p.Time != nil && made.At.Unix() == p.Time.Unix()
 }
 
 func refusal(c Candidate, need *metav1.Duration, failed *v1beta1.FailedCommit) string {

@@ -42,7 +42,7 @@ func planFrom(name, from string) *v1beta1.RecoveryPlan {
 
 // verified returns the point of a rebuild at an hour. Its cluster was deleted at the hour until, unless that is 0.
 func verified(commit string, at, until int, changes ...func(*v1beta1.RecoveryPoint)) v1beta1.RecoveryPoint {
-	p := v1beta1.RecoveryPoint{Name: fmt.Sprint("p", at), Run: "run", Commit: commit, Time: new(metav1.NewTime(hour(at))), Verified: true, Operation: v1beta1.OperationRebuild}
+	p := v1beta1.RecoveryPoint{Name: fmt.Sprint("p", at), Run: "run", Commit: commit, Time: new(metav1.NewTime(hour(at))), Rank: v1beta1.RankRebuilt}
 	if until > 0 {
 		p.DeletedAt = new(metav1.NewTime(hour(until)))
 	}
@@ -55,7 +55,7 @@ func verified(commit string, at, until int, changes ...func(*v1beta1.RecoveryPoi
 // TestCandidates asks for 24 hours at the hour 100. The cluster "live" was verified at the hour 70.
 func TestCandidates(t *testing.T) {
 	type points = []v1beta1.RecoveryPoint
-	drilled := func(p *v1beta1.RecoveryPoint) { p.Operation = v1beta1.OperationDrill }
+	drilled := func(p *v1beta1.RecoveryPoint) { p.Rank = v1beta1.RankDrilled }
 	failed := func(p *v1beta1.RecoveryPoint) { p.FailedIn = "r9" }
 	for name, test := range map[string]struct {
 		points          points
@@ -71,7 +71,7 @@ func TestCandidates(t *testing.T) {
 		"the newest is too new": {points{verified("b", 30, 31), verified("a", 0, 30)}, "", "a", ""},
 		"only drilled":          {points{verified("a", 0, 30, drilled)}, "", "", "not of a verified rebuild"},
 		"an older one drilled":  {points{verified("a", 61, 0, drilled), verified("b", 30, 60), verified("a", 0, 30)}, "", "b", ""},
-		"not verified":          {points{verified("a", 0, 30, func(p *v1beta1.RecoveryPoint) { p.Verified = false })}, "", "", ""},
+		"not verified":          {points{verified("a", 0, 30, func(p *v1beta1.RecoveryPoint) { p.Rank = v1beta1.RankRendered })}, "", "", ""},
 		"simulated":             {points{verified("a", 0, 30, func(p *v1beta1.RecoveryPoint) { p.Simulated = true })}, "", "", "allowSimulated"},
 		"failed since":          {points{verified("a", 0, 30, failed)}, "", "", "failed in run r9"},
 		"time after a failure":  {points{verified("a", 40, 42), verified("a", 0, 30, failed)}, "", "", "2h of "},

@@ -187,8 +187,8 @@ spec:
                   later run succeeds with the same commit.
                 properties:
                   clusterUID:
-                    description: ClusterUID is the UID of the Cluster that the run
-                      created.
+                    description: ClusterUID is the UID of the Cluster that the last
+                      of these runs created.
                     type: string
                   commit:
                     description: Commit is the full hash. It is empty after the drill
@@ -201,7 +201,7 @@ spec:
                     maxLength: 64
                     type: string
                   finishedAt:
-                    description: FinishedAt is when the run ended.
+                    description: FinishedAt is when the last of these runs ended.
                     format: date-time
                     type: string
                   message:
@@ -212,6 +212,16 @@ spec:
                     description: Run that failed.
                     maxLength: 253
                     type: string
+                  tried:
+                    description: |-
+                      Tried has a digest for the run that failed, and one for each run from a recovery point that failed in its place.
+                      It is that of the Cluster API manifests if the cluster did not start, and otherwise that of all manifests.
+                    items:
+                      maxLength: 64
+                      type: string
+                    maxItems: 4
+                    type: array
+                    x-kubernetes-list-type: atomic
                 required:
                 - finishedAt
                 - message

@@ -1049,7 +1049,7 @@ spec:
                   fallback:
                     description: |-
                       Fallback is for rebuilds and failovers of schedules and policies. With LastVerified, the default, they use
-                      the last verified recovery point if the commit cannot be fetched, does not render or has blockers. With
+                      the best recovery point if the commit cannot be fetched, does not render or has blockers. With
                       Never, they do not, and a teardown never compares the cluster with a point.
                     enum:
                     - LastVerified
@@ -1964,19 +1964,20 @@ spec:
                       description: Name of the recovery point in the store.
                       maxLength: 25
                       type: string
-                    operation:
-                      description: Operation of that run, if it verified the point.
-                      enum:
-                      - Rebuild
-                      - Teardown
-                      - Drill
-                      - Failover
-                      - Failback
-                      type: string
                     problem:
                       description: Problem is why the point cannot be used. Only its
                         name is known then.
                       maxLength: 1024
+                      type: string
+                    rank:
+                      description: |-
+                        Rank is the evidence that the point works. Rebuilt and Drilled mean that a rebuild or a drill made a cluster from
+                        it. Ran means that a cluster in use matched it. Rendered means that it has only passed a preflight.
+                      enum:
+                      - Rebuilt
+                      - Drilled
+                      - Ran
+                      - Rendered
                       type: string
                     run:
                       description: Run that stored the point.
@@ -1994,11 +1995,6 @@ spec:
                         the run started that stored a point without that.
                       format: date-time
                       type: string
-                    verified:
-                      description: |-
-                        Verified is true if a cluster was made from the point and matched it. Otherwise the point was stored
-                        before a deletion, and has only passed the preflight.
-                      type: boolean
                   required:
                   - name
                   type: object

@@ -195,7 +195,7 @@ spec:
               point:
                 description: |-
                   Point makes the run use a recovery point instead of Git and chart servers. An empty object chooses
-                  the last verified point.
+                  the best point, which is usually what the cluster ran last.
                 properties:
                   before:
                     description: Before excludes the points of this time and later.
@@ -336,8 +336,8 @@ spec:
                 type: object
               skipped:
                 description: |-
-                  Skipped is set if a schedule or a policy repeats a run whose commit did not come up. This run uses the last
-                  verified recovery point. For a rebuild, expect.clusterUID is the Cluster that the failed run left.
+                  Skipped is set if a schedule or a policy repeats a run whose commit did not come up. This run uses
+                  a recovery point. For a rebuild, expect.clusterUID is the Cluster that the failed run left.
                 properties:
                   commit:
                     description: Commit is empty if it could not be fetched.
@@ -897,7 +897,7 @@ spec:
               fallbackCause:
                 description: |-
                   FallbackCause says why the commit did not come up, if the schedule or the policy is to repeat the run from
-                  the last verified recovery point.
+                  a recovery point.
                 maxLength: 1024
                 type: string
               finishedAt:
@@ -1041,6 +1041,12 @@ spec:
                       neither Git nor the earlier cluster.
                     format: date-time
                     type: string
+                  fallbackFrom:
+                    description: |-
+                      FallbackFrom is the first phase whose failure a recovery point could avoid: Provision if that point has other
+                      Cluster API manifests, and otherwise Waves. It is empty if no run follows a failure.
+                    maxLength: 32
+                    type: string
                   fromPlan:
                     description: |-
                       FromPlan is a copy of the spec of the plan that a failover leaves, also if a drill only rehearses that. Its
@@ -1053,10 +1059,6 @@ spec:
                       passwords. With it, they stay the same after a restart. It is empty if there are none.
                     maxLength: 253
                     type: string
-                  hasFallback:
-                    description: HasFallback is true if the last verified recovery
-                      point can replace the commit, should that not come up.
-                    type: boolean
                   managementUID:
                     description: |-
                       ManagementUID is the UID of the kube-system namespace of the other management cluster. It is

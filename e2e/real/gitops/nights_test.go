@@ -5,6 +5,7 @@ package gitops
 import (
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -38,6 +39,33 @@ func TestNights(t *testing.T) {
 			}
 			t.Logf("night %d of %d has passed", night, nights)
 		}
+	})
+}
+
+// TestNightWithoutGit loses the Git server after the tool has deployed a commit. The cluster stays while it has the only
+// copy of that commit. Once a check has stored the commit, the night passes and the morning has it.
+func TestNightWithoutGit(t *testing.T) {
+	forEachTool(t, func(t *testing.T, b *bed) {
+		down := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) })
+		b.commitParts("shop", b.tool.name, "disks")
+		b.rebuild()
+		b.Must("check", plan, "--now") // the next one is not due during the test
+		b.cluster(plan).followDay(1)
+		b.gitServer.Instead(down)
+		refused := b.Run("teardown", plan, "--confirm", plan)
+		if said := refused.Stdout + refused.Stderr; !strings.Contains(said, "would be lost") || !strings.Contains(said, "shop/shop") {
+			t.Fatalf("the teardown says:\n%s", said)
+		}
+
+		b.gitServer.Instead(nil)
+		b.cluster(plan).agree()
+		b.Must("check", plan, "--now")
+		b.gitServer.Instead(down)
+		b.evening()
+		if run := b.scheduled(v1beta1.OperationRebuild); run.Status.Pinned.Commit != b.head {
+			t.Errorf("run %s has the commit %s, not %s", run.Name, run.Status.Pinned.Commit, b.head)
+		}
+		b.Must("teardown", plan, "--confirm", plan) // the suspension is no loss
 	})
 }
 

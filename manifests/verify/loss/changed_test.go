@@ -21,20 +21,23 @@ func TestChangedFields(t *testing.T) {
 	for name, test := range map[string]struct {
 		live    *unstructured.Unstructured
 		finding verify.Finding
+		newer   bool
 		lost    string // paths; "none" if the whole object is lost
 	}{
-		"by a user":              {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}, lost: "data.a"},
-		"by a program":           {finding: verify.Finding{Changes: []verify.Change{set("data.a", "terraform")}}, lost: "data.a"},
-		"by an earlier commit":   {finding: verify.Finding{Changes: []verify.Change{set("data.a", "refloat")}}},
-		"by Flux":                {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kustomize-controller")}}},
-		"by a drain":             {finding: verify.Finding{Changes: []verify.Change{set("spec.replicas", "refloat-drain")}}},
-		"by Kubernetes":          {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kube-controller-manager")}}},
-		"only missing":           {finding: verify.Finding{Changes: []verify.Change{set("data.a", "")}}},
-		"owners of this cluster": {finding: verify.Finding{Changes: []verify.Change{set("metadata.ownerReferences[0]", "kubectl-edit")}}},
-		"one among others":       {finding: verify.Finding{Changes: []verify.Change{set("data.a", "refloat"), set("data.b", "kubectl-edit"), set("data.c", "")}}, lost: "data.b"},
-		"not comparable":         {finding: verify.Finding{Incomparable: true}, lost: "none"},
-		"being deleted":          {live: going, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}},
-		"disposable":             {live: disposable, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}},
+		"by a user":                     {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}, lost: "data.a"},
+		"by a program":                  {finding: verify.Finding{Changes: []verify.Change{set("data.a", "terraform")}}, lost: "data.a"},
+		"by an earlier commit":          {finding: verify.Finding{Changes: []verify.Change{set("data.a", "refloat")}}},
+		"by Flux":                       {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kustomize-controller")}}},
+		"by a later commit":             {newer: true, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kustomize-controller")}}, lost: "data.a"},
+		"by a drain of a newer cluster": {newer: true, finding: verify.Finding{Changes: []verify.Change{set("spec.replicas", "refloat-drain")}}},
+		"by a drain":                    {finding: verify.Finding{Changes: []verify.Change{set("spec.replicas", "refloat-drain")}}},
+		"by Kubernetes":                 {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kube-controller-manager")}}},
+		"only missing":                  {finding: verify.Finding{Changes: []verify.Change{set("data.a", "")}}},
+		"owners of this cluster":        {finding: verify.Finding{Changes: []verify.Change{set("metadata.ownerReferences[0]", "kubectl-edit")}}},
+		"one among others":              {finding: verify.Finding{Changes: []verify.Change{set("data.a", "refloat"), set("data.b", "kubectl-edit"), set("data.c", "")}}, lost: "data.b"},
+		"not comparable":                {finding: verify.Finding{Incomparable: true}, lost: "none"},
+		"being deleted":                 {live: going, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}},
+		"disposable":                    {live: disposable, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if test.live == nil {
@@ -44,7 +47,7 @@ func TestChangedFields(t *testing.T) {
 			test.finding.ID = idOf(live)
 			c.Changed = []verify.Finding{test.finding}
 			got := ""
-			for _, i := range loss.Judge(c, loss.Rules{Now: now}).Counting() {
+			for _, i := range loss.Judge(c, loss.Rules{Now: now, MayBeNewer: test.newer}).Counting() {
 				var paths []string
 				for _, f := range i.Fields {
 					paths = append(paths, f.Path)

@@ -71,8 +71,14 @@ func (j *judge) foreign(changes []verify.Change) []Field {
 // ours reports whether Refloat or a GitOps tool writes repository objects with this manager.
 // This includes managers with the prefix "refloat-", for example for marks that a canceled
 // drain leaves.
-func (j *judge) ours(manager string) bool {
-	return slices.Contains(j.Managers, manager) || strings.HasPrefix(manager, manifests.FieldManager+"-")
+func (c *Contents) ours(manager string) bool {
+	return slices.Contains(c.Managers, manager) || strings.HasPrefix(manager, manifests.FieldManager+"-")
+}
+
+// lags reports whether an object differs from its manifest for another reason than a change by a user or an operator.
+func (c *Contents) lags(f verify.Finding) bool {
+	ofRepository := func(change verify.Change) bool { return change.Manager == "" || c.ours(change.Manager) }
+	return f.Incomparable || slices.ContainsFunc(f.Changes, ofRepository)
 }
 
 // ofThisCluster reports whether the value of a path only applies to this cluster.

@@ -59,7 +59,9 @@ func Inspect(ctx context.Context, objects []manifests.Object, o Options) (*Previ
 		return nil, fmt.Errorf("check for data loss: %w", err)
 	}
 	c.Changed, c.ClusterID = report.Changed, report.ClusterID
-	return Judge(c, o.Rules).within(mostItems), nil
+	p := Judge(c, o.Rules).within(mostItems)
+	p.Matches = len(report.Missing)+len(report.Unhealthy) == 0 && !slices.ContainsFunc(c.Changed, c.lags)
+	return p, nil
 }
 
 // managers returns the field managers that apply the objects.

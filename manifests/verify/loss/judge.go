@@ -27,6 +27,9 @@ type Rules struct {
 	DisposableData string
 	// Kept are the Secrets that the next cluster gets.
 	Kept []manifests.ID
+	// MayBeNewer is true if the cluster may have later commits than the manifests. What Flux or Argo CD has
+	// applied besides them was then not removed from the repository, and can be the only copy.
+	MayBeNewer bool
 	// Simulated is true if the cluster runs no containers, so that no data was written.
 	Simulated bool
 	// Undrained is true if the cluster is deleted without a drain, so that external resources
@@ -65,6 +68,9 @@ func Judge(c Contents, rules Rules) *Preview {
 	j := &judge{
 		Rules: rules, Contents: c, byID: make(map[manifests.ID]*verify.Live, len(c.Live)), groups: map[Group]Group{},
 		preview: &Preview{ClusterID: c.ClusterID, At: rules.Now, Live: len(c.Live)},
+	}
+	if rules.MayBeNewer {
+		j.Managers = nil
 	}
 	for i := range c.Live {
 		j.byID[c.Live[i].ID] = &c.Live[i]

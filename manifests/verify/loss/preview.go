@@ -128,6 +128,8 @@ type Preview struct {
 	Total int `json:"total"`
 	// Prunes describes the data that is at risk if the cluster stays, and Flux or Argo CD applies the manifests to it.
 	Prunes []string `json:"-"`
+	// Matches is true if the cluster has applied all manifests, and they are healthy. It may have more.
+	Matches bool `json:"-"`
 }
 
 // Clean reports whether all losses are waived.

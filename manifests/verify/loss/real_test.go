@@ -174,6 +174,19 @@ func TestRealCluster(t *testing.T) {
 	if p := inspected(t, objects, false); !p.Clean() || p.Live < len(objects) || p.ClusterID == "" {
 		t.Fatalf("of a cluster that was just applied, this would be lost: %v (%d live)", lostOf(p), p.Live)
 	}
+	patch(t, core("configmaps"), "edited", "kubectl-edit", `{"data":{"value":"other"}}`)
+	for name, test := range map[string]struct {
+		manifest manifests.Object
+		matches  bool
+	}{
+		"a change by hand":        {testenv.ConfigMap("real", "edited", "one"), true},
+		"a value of a new commit": {testenv.ConfigMap("real", "newer", "two"), false},
+		"a new object":            {testenv.ConfigMap("real", "later", "one"), false},
+	} {
+		if got := inspected(t, []manifests.Object{test.manifest}, true).Matches; got != test.matches {
+			t.Errorf("with %s, Matches is %t", name, got)
+		}
+	}
 	want := changeManually(t)
 	slices.Sort(want)
 	p := inspected(t, objects, false)

@@ -133,7 +133,7 @@ func pinRendering(p *v1beta1.PinnedInputs, f *check.Result, drill bool) {
 			p.Borrowed = resource
 		}
 	}
-	p.HasFallback = f.HasFallback
+	p.FallbackFrom = f.FallbackFrom
 	f.Manifests.PinSources(p)
 	p.Objects, p.Waves = int32(f.Manifests.Packed.Objects()), int32(rendered.Waves)
 }

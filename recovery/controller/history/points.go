@@ -41,15 +41,17 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1beta1.RecoveryPlan) {
 	}
 	before := plan.Status.Points
 	plan.Status.Points = nil
-	problems, copied := 0, false
+	problems, copied, ran := 0, false, false
 	for _, e := range entries {
 		if len(plan.Status.Points) == v1beta1.ListedPoints {
 			break
 		}
-		if e.IsCopy() && copied { // one for each night would push out the verified points
+		// One for each night or each commit would push out the points that promotions need.
+		if e.IsCopy() && copied || e.Rank == v1beta1.RankRan && ran {
 			continue
 		}
 		copied = copied || e.IsCopy()
+		ran = ran || e.Rank == v1beta1.RankRan
 		p := e.Listed()
 		if since := plan.CompromisedSince(); since != nil && !e.Predates(since.Time) {
 			p.Suspect = true

@@ -54,8 +54,19 @@ func (r *Renderer) Point(ctx context.Context, scope recovery.Scope, m *Result, a
 	return point.Point{
 		ID: q.ID, Plan: q.Plan, Spec: spec, Run: scope.Run, Time: at.UTC(), Inputs: content, Setting: setting,
 		Ref: m.Rendered.Origin.Ref, Commit: m.Rendered.Commit, Sources: m.sources(),
+		Digest: m.Rendered.RebuildDigest, ClusterDigest: m.Rendered.ClusterPathDigest,
 		CompromisedSince: scope.CompromisedSince.UTC(),
 	}, err
+}
+
+// Store stores manifests as a recovery point, and returns its name. ran says that the living cluster matches them.
+func (r *Renderer) Store(ctx context.Context, scope recovery.Scope, m *Result, at time.Time, ran bool) (string, error) {
+	p, err := r.Point(ctx, scope, m, at)
+	if err != nil {
+		return "", err
+	}
+	p.Verified = ran
+	return r.AddPoint(ctx, p)
 }
 
 func (r *Renderer) setting(ctx context.Context, scope recovery.Scope, m *Result) (s point.Setting, err error) {

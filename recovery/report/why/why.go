@@ -274,10 +274,10 @@ func (a *Answer) OfferPoint(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan
 	if failure == nil || run.Spec.Operation != v1beta1.OperationRebuild || !slices.Contains(ofCommit, failure.Reason) {
 		return
 	}
-	i := slices.IndexFunc(plan.Status.Points, func(p v1beta1.RecoveryPoint) bool { return p.Verified && !p.Suspect })
-	if i >= 0 && (run.Status.Pinned == nil || run.Status.Pinned.Point == "") {
+	hasPoint := slices.ContainsFunc(plan.Status.Points, v1beta1.RecoveryPoint.Verified)
+	if hasPoint && (run.Status.Pinned == nil || run.Status.Pinned.Point == "") {
 		rebuild := adviserOf(run, namespace).refloat("rebuild", plan.Name, "--last-verified")
-		a.Do = append(a.Do, fmt.Sprintf("or use commit %.12s, which was verified last: %s", plan.Status.Points[i].Commit, rebuild))
+		a.Do = append(a.Do, "or go back to what the cluster ran last: "+rebuild)
 	}
 }
 

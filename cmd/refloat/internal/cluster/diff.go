@@ -12,6 +12,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report"
+
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // difference is the output of verify --latest.
@@ -48,7 +50,7 @@ func diffPlan(ctx context.Context, env cli.Env, name string) (*difference, error
 		env.Warn(answer.Warnings)
 		return differenceOf(answer.Commit, answer.Verification), err
 	}
-	rendered, v, err := controller.DiffPlan(ctx, c, e, plan)
+	rendered, v, err := controller.DiffPlan(ctx, access.ForUser(c, ""), e, plan)
 	if err != nil {
 		return nil, err
 	}

@@ -13,6 +13,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/teardown"
+
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // NewLossCommand returns refloat loss.
@@ -89,7 +91,7 @@ func previewPlan(ctx context.Context, c client.Client, namespace, name string) (
 	if err != nil {
 		return nil, err
 	}
-	return check.PreviewPlan(ctx, c, check.LossOptions{Engine: e, Namespace: namespace, Plan: name})
+	return check.PreviewLoss(ctx, access.ForUser(c, ""), e, plan)
 }
 
 func printLoss(env cli.Env, p *check.PlanLoss) error {

@@ -23,6 +23,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/promotion"
+
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 type promoteOptions struct {
@@ -164,7 +166,7 @@ func previewPromotion(ctx context.Context, c client.Client, plan *v1beta1.Recove
 	if err != nil {
 		return planrequest.Answer{}, err
 	}
-	return controller.PreviewPromotion(ctx, c, e, plan, commit)
+	return controller.PreviewPromotion(ctx, access.ForUser(c, ""), e, plan, commit, nil)
 }
 
 // next says what happened, and what the user can do now.

@@ -14,6 +14,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
+
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // NewRegisterCommand returns refloat cluster register.
@@ -81,7 +83,7 @@ func registrarFor(
 	if err != nil {
 		return nil, err
 	}
-	registrar, err := controller.NewRegistrar(ctx, c, management, plan)
+	registrar, err := controller.NewRegistrar(ctx, access.ForUser(c, management.Host), management, plan)
 	return func(h v1beta1.Hub) (recovery.Answer, error) {
 		return registrar.Register(ctx, h, func(reason string) { env.Say("hub %s: waiting: %s", h.Name, reason) })
 	}, err

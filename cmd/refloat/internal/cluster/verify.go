@@ -19,6 +19,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report"
+
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 type verifyOptions struct {
@@ -145,7 +147,7 @@ func (o *verifyOptions) comparePlan(ctx context.Context, env cli.Env, names []st
 	if err != nil {
 		return err
 	}
-	v, err := controller.VerifyPlan(ctx, c, controller.VerifyOptions{
+	v, err := controller.VerifyPlan(ctx, access.ForUser(c, ""), controller.VerifyOptions{
 		Points: points,
 		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, AllowExtra: o.allowExtra, Tell: progressPrinter(env.Err),
 		Note: func(note string) { env.Say("note: %s", note) },

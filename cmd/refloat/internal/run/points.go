@@ -25,7 +25,7 @@ type PointFlags struct {
 
 func (p *PointFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.BoolVar(&p.last, "last-verified", false, "use the last verified recovery point instead of Git")
+	flags.BoolVar(&p.last, "last-verified", false, "use what the cluster ran last, or the next best recovery point, instead of Git")
 	flags.StringVar(&p.name, "point", "", "use the recovery point with this name")
 	p.AddBefore(flags)
 	flags.StringVar(&p.commit, "commit", "", "use the last recovery point of this commit")
@@ -79,17 +79,17 @@ func getPoints(ctx context.Context, env cli.Env, o getOptions) error {
 		env.Say("plan %s has no recovery points. If the controller has a store, each verified rebuild or drill adds one", plan.Name)
 		return nil
 	}
-	rows := [][]string{{"NAME", "COMMIT", "VERIFIED", "DATA", "RUN", "AGE"}}
+	rows := [][]string{{"NAME", "COMMIT", "RANK", "DATA", "RUN", "AGE"}}
 	for _, p := range points {
 		if p.Time == nil {
 			env.Say("%s", text.Line(p.Problem, 1024))
 			continue
 		}
-		verified := fmt.Sprint(p.Verified)
+		rank := string(p.Rank)
 		if p.Suspect {
-			verified += " (during an attack)"
+			rank += " (during an attack)"
 		}
-		rows = append(rows, []string{p.Name, fmt.Sprintf("%.12s", p.Commit), verified, cmp.Or(string(p.Data), none), p.Run, cli.Age(p.Time.Time)})
+		rows = append(rows, []string{p.Name, fmt.Sprintf("%.12s", p.Commit), rank, cmp.Or(string(p.Data), none), p.Run, cli.Age(p.Time.Time)})
 	}
 	return cli.WriteTable(env.Out, rows)
 }
