@@ -7,10 +7,15 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
@@ -81,6 +86,43 @@ func TestMorningAlwaysComes(t *testing.T) {
 	}
 	fellBack(runs[1], "commit "+bad[:12]+" by test cannot be used")
 	box.must(t, "teardown", name, "--confirm", name) // the bad commit does not keep a cluster that came from a point
+}
+
+// TestBadCommitInTheClusterPath asks for a version of Kubernetes that the provider does not have.
+func TestBadCommitInTheClusterPath(t *testing.T) {
+	mostlyWaits(t)
+	const name = "version"
+	repo := newRepository(t, map[string]string{"state/a.yaml": oneConfigMap})
+	good := repo.git(t, "rev-parse", "HEAD")
+	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
+	box.must(t, "teardown", name, "--confirm", name)
+	repo.commit(t, map[string]string{"cluster/cluster.yaml": regexp.MustCompile(`version: v1\.\d+\.\d+`).ReplaceAllString(cluster, "${0}0")})
+
+	// A run copies the plan at its start, so only the first one gets the short timeout.
+	c, plan := managementClient(t), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+	setTimeout := func(timeout string) {
+		patch := fmt.Appendf(nil, `{"spec": {"cluster": {"ready": {"timeout": %q}}}}`, timeout)
+		if err := c.Patch(t.Context(), plan, client.RawPatch(types.MergePatchType, patch)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	setTimeout("1m")
+	schedule := createSchedule(t, c, name, func(schedule *v1beta1.RecoverySchedule, next time.Time) {
+		schedule.Spec = timetable(name, next.Add(6*time.Hour), next)
+	})
+	first := await(t, nextOf(t, c, schedule, nil).Name, "its start", func(run *v1beta1.RecoveryRun) bool { return run.Status.Pinned != nil })
+	setTimeout("6m")
+	if f := await(t, first.Name, "its end", finished).Status.Failure; f == nil || f.Phase != v1beta1.PhaseProvision {
+		t.Fatalf("run %s has the failure %+v", first.Name, f)
+	}
+	second := await(t, nextOf(t, c, schedule, []*v1beta1.RecoveryRun{first}).Name, "its end", finished)
+	if !succeeded(second) || second.Status.Pinned.Commit != good {
+		t.Fatalf("run %s: %+v", second.Name, second.Status)
+	}
+	if err := c.Delete(t.Context(), schedule); err != nil {
+		t.Fatal(err)
+	}
+	box.must(t, "teardown", name, "--confirm", name)
 }
 
 // replaceController leaves the controller with nothing but its store, as in a new pod.
