@@ -14,31 +14,26 @@ export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 # link slow and every program big, and could load code. Only the race detector needs C.
 export CGO_ENABLED = 0
 # With more memory, compilers and API servers need a sixth less processor time.
-build build-helper demo generate lint check test test-e2e test-real test-cases: export GOGC = 400
+build demo generate lint check test test-e2e test-real test-cases: export GOGC = 400
 # These use the pinned builds of Kubernetes and Cluster API.
 test-e2e test-real test-cases chaos-bugs bench: export REFLOAT_OFFLINE = 1
 # Like the demo, make test takes any release that it need not compile.
 test: ASSETS = --kubernetes-version any
 
 .DEFAULT_GOAL := help
-.PHONY: help build build-helper demo test test-e2e test-real test-cases chaos-bugs bench lint check generate docs tzdata clean
+.PHONY: help build demo test test-e2e test-real test-cases chaos-bugs bench lint check generate docs tzdata clean
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-12s %s\n", $$1, $$2}'
 
 build: ## Build refloat and its helper programs into bin/
-	@exec sh hack/build.sh refloat refloat-sandbox refloat-helper
+	@exec sh hack/build.sh
 
-# make demo leaves this program out, and refloat runs this target when it first needs it.
-build-helper:
-	@exec sh hack/build.sh refloat-helper
-
-demo: ## See a night with a bad commit, an outage and a drill; DEMO=--web passes arguments, CASES=DIR takes DIR/kube-prometheus
-	@exec sh hack/build.sh refloat refloat-sandbox
+demo: build ## See a night with a bad commit, an outage and a drill; DEMO=--web passes arguments, CASES=DIR takes DIR/kube-prometheus
 	@$(REFLOAT) demo $(if $(CASES),"$(CASES)/kube-prometheus") --report-dir out $(DEMO)
 
 # Builds the programs, and puts those of the sandbox into the user's cache.
-PREPARE = sh hack/build.sh refloat refloat-sandbox refloat-helper && $(REFLOAT) sandbox assets $(ASSETS) >/dev/null
+PREPARE = sh hack/build.sh && $(REFLOAT) sandbox assets $(ASSETS) >/dev/null
 # Go keeps the results of unchanged packages unless GOFLAGS=-count=1. Tests that run the programs read TEST_RUN,
 # so they always run. There are more packages at a time than processors, because tests with an API server often wait.
 TIER = PREPARE="$(PREPARE)" TEST_RUN="$$(date)" sh hack/test.sh -timeout 80m -p $$(($$(nproc) + 2))

@@ -1,15 +1,11 @@
 #!/bin/sh
-# Builds programs of cmd/ into $BIN. The Makefile calls it, and sets GO, BIN, VERSION and the compiler flags.
-# If FOR_VERSION is set, the programs are for a refloat of that version.
+# Builds the programs of cmd/ into $BIN. The Makefile calls it, and sets GO, BIN, VERSION and the compiler flags.
 set -u
 
 fail() {
 	echo "$*" >&2
 	exit 1
 }
-
-[ "${FOR_VERSION:-$VERSION}" = "$VERSION" ] ||
-	fail "refloat was built from $FOR_VERSION, but the source is now at $VERSION. Run 'make build', and restart refloat."
 
 needed=$(sed -n 's/^go \(1\.[0-9]*\).*/\1/p' go.mod)
 command -v "$GO" >/dev/null || fail "Go is not installed. Install Go $needed or newer."
@@ -32,26 +28,18 @@ trap 'exit 130' HUP INT TERM
 mkdir -p "$work" || exit
 
 packages='' missing=''
-for program; do
+for program in refloat refloat-sandbox refloat-helper; do
 	packages="$packages ./cmd/$program"
 	[ -x "$BIN/$program" ] || missing="${missing:+$missing, }$program"
 done
 [ -z "$missing" ] || echo "Building $missing; with an empty compiler cache this takes a few minutes"
 
 module=github.com/refloat-dev/refloat
-before=$(cat "$BIN/refloat" 2>/dev/null | cksum)
 # shellcheck disable=SC2086 # one word for each package
 if ! GOTMPDIR=$work "$GO" build -buildvcs=false -o "$BIN/" \
-	-ldflags "-s -w -X $module/internal/release.version=$VERSION -X \"$module/internal/helper.source=$(pwd -P)\"" $packages 2>"$work/log"; then
+	-ldflags "-s -w -X $module/internal/release.version=$VERSION" $packages 2>"$work/log"; then
 	cause=$(grep -E 'dial tcp|proxyconnect|TLS handshake|x509:|GOPROXY=off|reading https?://' "$work/log" | sed -n '1s/.*": //;1s/.*@v[^ ]*: //;1p')
 	[ -z "$cause" ] || fail "Cannot download the Go modules that the first build needs ($cause). Check the network and GOPROXY."
 	grep -v '^go: downloading ' "$work/log" >&2
 	exit 1
 fi
-
-# Uncommitted changes do not change the version, so refloat could not tell that the helper is older.
-case "$packages $VERSION" in
-*/refloat-helper*) ;;
-*-dirty) rm -f "$BIN/refloat-helper" ;;
-*) [ "$before" = "$(cksum <"$BIN/refloat")" ] || rm -f "$BIN/refloat-helper" ;;
-esac

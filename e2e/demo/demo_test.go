@@ -23,6 +23,9 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
+// refloat is the result of make build, which has its helper beside it.
+var refloat, _ = filepath.Abs("../../bin/refloat")
+
 // demo is a running refloat demo.
 type demo struct {
 	cmd           *exec.Cmd
@@ -31,7 +34,7 @@ type demo struct {
 	seen          bytes.Buffer
 }
 
-func startDemo(t *testing.T, refloat string, args ...string) *demo {
+func startDemo(t *testing.T, args ...string) *demo {
 	t.Helper()
 	// go test cannot see that the programs under test have changed. It reuses no result if a variable
 	// that a test read has another value.
@@ -103,33 +106,10 @@ func (d *demo) ends(t *testing.T, code int) {
 	}
 }
 
-// quickBuild returns a refloat like that of make demo: in a clone, and without refloat-helper. The test
-// fails if that refloat starts to build the helper, which would take a new user minutes.
-func quickBuild(t *testing.T) string {
-	t.Helper()
-	clone, err := filepath.EvalSymlinks(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	flags := "-ldflags=-s -w -X github.com/refloat-dev/refloat/internal/helper.source=" + clone
-	if out, err := exec.CommandContext(t.Context(), "go", "build", "-trimpath", flags, "-o", clone+"/bin/", "../../cmd/refloat", "../../cmd/refloat-sandbox").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	if err := os.WriteFile(filepath.Join(clone, "Makefile"), []byte("build-helper:\n\ttouch asked; false\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if _, err := os.Stat(filepath.Join(clone, "asked")); err == nil {
-			t.Error("the demo needs refloat-helper")
-		}
-	})
-	return filepath.Join(clone, "bin", "refloat")
-}
-
 // TestDemo runs the first command of the README. The sandbox that it keeps must show that the schedule
 // and the policy created their runs, that only the morning used a recovery point, and that each step had another cluster.
 func TestDemo(t *testing.T) {
-	d := startDemo(t, quickBuild(t), "--web")
+	d := startDemo(t, "--web")
 	const matches = ` +[0-9.ms]+ +\d{2,3} of \d{2,3} objects match`
 	for _, row := range []string{"First build" + matches, "Night .* deleted", "Morning" + matches + ".*; from the last recovery point; ready", "Outage" + matches + ".*; noticed", "Drill" + matches + ".*; objective of .* met"} {
 		d.until(t, "^"+row)

@@ -7,15 +7,11 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"path/filepath"
 	"sync/atomic"
 	"testing"
 
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 )
-
-// refloat is the result of make build, which has its helper beside it.
-var refloat, _ = filepath.Abs("../../bin/refloat")
 
 // repositoryWith returns the directory of a new repository with these files.
 func repositoryWith(t *testing.T, files map[string]string) string {
@@ -51,7 +47,7 @@ kind: Pod
 metadata: {name: pooled, namespace: default, annotations: {argocd.argoproj.io/sync-wave: "1"}}
 spec: {nodeSelector: {pool: a}, containers: [{name: c, image: web}]}
 `})
-	d := startDemo(t, refloat, repo)
+	d := startDemo(t, repo)
 	d.until(t, "^✔ Verify")
 	d.until(t, "^2/6 Night")
 	if err := d.cmd.Process.Signal(os.Interrupt); err != nil {
@@ -67,7 +63,7 @@ spec: {nodeSelector: {pool: a}, containers: [{name: c, image: web}]}
 func TestDemoRefusesABrokenRepository(t *testing.T) {
 	t.Parallel()
 	repo := repositoryWith(t, map[string]string{"state/a.yaml": "{apiVersion: example.com/v1, kind: Undefined, metadata: {name: a, namespace: default}}\n"})
-	d := startDemo(t, refloat, repo)
+	d := startDemo(t, repo)
 	d.until(t, "state/a.yaml:1: error")
 	d.until(t, "the demo needs a cluster that would come up")
 	d.ends(t, 1)

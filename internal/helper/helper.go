@@ -4,8 +4,6 @@
 // code with which the API server validates objects. They are in a program of its own. Refloat starts
 // it at the first call, sends requests to its standard input, and reads the answers from its
 // standard output. The program ends with its standard input, so it never outlives Refloat.
-//
-// In a clone of the repository, the first call builds the program if it is missing or stale.
 package helper
 
 import (
@@ -21,15 +19,13 @@ import (
 // Name is the file name of the program.
 const Name = "refloat-helper"
 
-// UnavailableError means that the program is missing, is being built, has another version, or ended.
+// UnavailableError means that the program is missing, has another version, or ended.
 // The same call can succeed later.
 type UnavailableError struct {
 	reason string
-	cause  error
 }
 
 func (e *UnavailableError) Error() string { return e.reason }
-func (e *UnavailableError) Unwrap() error { return e.cause }
 
 func unavailable(format string, args ...any) error {
 	return &UnavailableError{reason: fmt.Sprintf(format, args...)}

@@ -38,24 +38,19 @@ type answer struct {
 }
 
 // shared is the program that all calls of this process use.
-var shared = pool{clone: ownClone()}
+var shared pool
 
 // pool starts the program when needed and ends it after a while without calls.
 type pool struct {
-	path  string // of the program; empty means to look for it
-	clone string // in which the program can be built; empty means that it cannot
+	path string // of the program; empty means to look for it
 
 	mu      sync.Mutex
 	running *process
 	calls   int // under way
 	rest    *time.Timer
-	build   *build // the latest
 }
 
 func (p *pool) call(ctx context.Context, function string, raw json.RawMessage) (json.RawMessage, error) {
-	if err := p.prepare(ctx); err != nil {
-		return nil, err
-	}
 	running, err := p.begin(ctx)
 	if err != nil {
 		return nil, err
@@ -107,9 +102,6 @@ func (p *pool) end() {
 func (p *pool) find() (string, error) {
 	if p.path != "" {
 		return p.path, nil
-	}
-	if p.clone != "" { // an installed one in PATH has another version
-		return filepath.Join(p.clone, "bin", Name), nil
 	}
 	return Find(Name)
 }

@@ -33,12 +33,12 @@ func findBlockers(ctx context.Context, s *Subject) []Finding {
 	if ctx.Err() != nil {
 		return failure(ctx.Err())
 	}
-	// A user who says that the cluster is dead cannot wait for a helper that may never come, but a build
-	// ends soon. A policy can be wrong about a silent cluster.
+	// A user who says that the cluster is dead cannot wait for a helper that may never come.
+	// A policy can be wrong about a silent cluster.
 	waits := intent.Graceful() || run.Spec.Proposal != nil && s.deletes
 	for _, f := range findings {
 		_, unavailable := errors.AsType[*helper.UnavailableError](f.err)
-		if unavailable && (waits || errors.Is(f.err, helper.ErrBuilding)) {
+		if unavailable && waits {
 			return []Finding{f} // the preflight tries again
 		}
 	}

@@ -30,7 +30,7 @@ func objectsAccepted(ctx context.Context, s *Subject) []Finding {
 	// it.
 	present, why := dryRunCluster(ctx, s)
 	s.present = present
-	result, err := s.Engine.Rehearse(ctx, s.Manifests.Rendered, present, s.deletes)
+	result, err := s.Engine.Rehearse(ctx, s.Manifests.Rendered, present)
 	found := failure(err)
 	if result == nil {
 		return found

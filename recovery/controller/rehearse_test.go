@@ -86,24 +86,3 @@ func TestPolicyWaitsForTheHelper(t *testing.T) {
 		t.Error("the cluster was deleted")
 	}
 }
-
-// TestOnlyADeletionBuildsTheHelper checks which runs may have refloat-helper built for a rehearsal.
-func TestOnlyADeletionBuildsTheHelper(t *testing.T) {
-	for _, test := range []struct {
-		operation        v1beta1.Operation
-		exists, required bool
-	}{
-		{v1beta1.OperationRebuild, false, false}, {v1beta1.OperationDrill, true, false},
-		{v1beta1.OperationRebuild, true, true}, {v1beta1.OperationTeardown, true, true},
-	} {
-		w := newWorld(t)
-		w.plan(nil)
-		if test.exists {
-			w.existing(earlier)
-		}
-		w.requestRun("run", test.operation)
-		if f := w.finish("run").Status.Failure; f != nil || w.engine.rehearsalRequired != test.required {
-			t.Errorf("%+v: required is %t, failure %+v", test, w.engine.rehearsalRequired, f)
-		}
-	}
-}

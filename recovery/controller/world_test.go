@@ -526,17 +526,16 @@ type scripted struct {
 	asked  engine.RenderRequest // request of the last rendering
 	limits engine.ApplyLimits   // limits of the last apply
 
-	drilled           []drill.Change
-	renderings        int
-	onRender          func(n int) error // called before each rendering, counted from 1
-	probed            []source.Probed   // one remote that answers if nil
-	findings          []lint.Finding
-	rehearsal         rehearsal.Result
-	rehearseErr       error
-	rehearsalRequired bool
-	secrets           []engine.BootstrapSecret // those written last
-	rehearsedOn       *rest.Config             // config of the last rehearsal
-	panicsOnLint      bool
+	drilled      []drill.Change
+	renderings   int
+	onRender     func(n int) error // called before each rendering, counted from 1
+	probed       []source.Probed   // one remote that answers if nil
+	findings     []lint.Finding
+	rehearsal    rehearsal.Result
+	rehearseErr  error
+	secrets      []engine.BootstrapSecret // those written last
+	rehearsedOn  *rest.Config             // config of the last rehearsal
+	panicsOnLint bool
 }
 
 func (s *scripted) Probe(_ context.Context, request engine.RenderRequest, _ time.Duration) ([]source.Probed, error) {
@@ -553,8 +552,8 @@ func (s *scripted) Lint(*engine.Rendered, v1beta1.RecoveryPlanSpec, time.Time) (
 	return &lint.Report{Findings: s.findings}, nil
 }
 
-func (s *scripted) Rehearse(_ context.Context, _ *engine.Rendered, present *rest.Config, required bool) (*rehearsal.Result, error) {
-	s.rehearsedOn, s.rehearsalRequired = present, s.rehearsalRequired || required
+func (s *scripted) Rehearse(_ context.Context, _ *engine.Rendered, present *rest.Config) (*rehearsal.Result, error) {
+	s.rehearsedOn = present
 	return &s.rehearsal, s.rehearseErr
 }
 

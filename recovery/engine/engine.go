@@ -48,8 +48,8 @@ type Engine interface {
 	Suspend(ctx context.Context, target Target) error
 	Resume(ctx context.Context, target Target, resumed func(manifests.ID)) error
 	// Rehearse returns which objects the API server of a new cluster would refuse. It uses dry runs
-	// on the present cluster, unless present is nil. For required, see rehearsal.Options.
-	Rehearse(ctx context.Context, rendered *Rendered, present *rest.Config, required bool) (*rehearsal.Result, error)
+	// on the present cluster, unless present is nil.
+	Rehearse(ctx context.Context, rendered *Rendered, present *rest.Config) (*rehearsal.Result, error)
 	// Probe checks what the Git reference points to in the repository and in each mirror. It
 	// downloads nothing.
 	Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]source.Probed, error)

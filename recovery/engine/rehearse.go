@@ -10,9 +10,9 @@ import (
 )
 
 // Rehearse implements Engine.
-func (e *engine) Rehearse(ctx context.Context, rendered *Rendered, present *rest.Config, required bool) (*rehearsal.Result, error) {
+func (e *engine) Rehearse(ctx context.Context, rendered *Rendered, present *rest.Config) (*rehearsal.Result, error) {
 	return rehearsal.Run(ctx, rendered.State, rehearsal.Options{
 		Release: template.KubernetesVersion(rendered.Cluster), Present: present, Confidential: rendered.Confidential, Clock: e.Clock,
-		Memory: e.rehearsed, Digest: rendered.Digest, Required: required,
+		Memory: e.rehearsed, Digest: rendered.Digest,
 	})
 }

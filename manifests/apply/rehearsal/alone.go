@@ -34,29 +34,14 @@ type Answer struct {
 }
 
 // local validates objects without a cluster, in refloat-helper.
-type local struct {
-	Options
-	// skip is true if refloat-helper is not built, and the result is not worth a build.
-	skip bool
-}
+type local struct{ Options }
 
-var errNotBuilt = errors.New("only " + helper.Name + " can test it now, which is not built yet (make build)")
-
-// ask calls a function of refloat-helper.
-func (l local) ask(ctx context.Context, function string, request, answer any) error {
-	if l.skip {
-		return errNotBuilt
-	}
-	return helper.Call(ctx, function, request, answer)
-}
-
-// gapOf returns an error of ask as a gap, unless the rehearsal must be tried again.
+// gapOf returns an error of refloat-helper as a gap, unless the rehearsal must be tried again.
 func gapOf(ctx context.Context, err error) (verdict, error) {
 	if _, missing := errors.AsType[*helper.UnavailableError](err); err == nil || missing || ctx.Err() != nil {
 		return verdict{}, err
 	}
-	// A passing gap is not cached, so that a later deletion cannot rely on it.
-	return verdict{gap: err.Error(), passing: errors.Is(err, errNotBuilt)}, nil
+	return verdict{gap: err.Error()}, nil
 }
 
 // check validates an object of a built-in kind. It returns false if that is not possible.
@@ -92,7 +77,7 @@ func (l local) checkBuiltin(ctx context.Context, o manifests.Object, release str
 		return verdict{refusal: serverMessage(err, gvk.GroupKind(), l.Confidential)}, true, nil
 	}
 	a, err := l.Memory.validate(body, func() (a Answer, err error) {
-		err = l.ask(ctx, Function, Request{Of: r, Body: body}, &a)
+		err = helper.Call(ctx, Function, Request{Of: r, Body: body}, &a)
 		return a, err
 	})
 	if err != nil {

@@ -9,14 +9,13 @@ import (
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/version"
 
+	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
@@ -125,54 +124,29 @@ func matches(list []string, name string) bool {
 	return text.Overlap(list, []string{name, "*", "*/*"})
 }
 
-// definedAlike reports whether the present cluster validates a kind by the definition in the manifests.
-func (s *stage) definedAlike(ctx context.Context, k *customKind) bool {
-	live, err := s.client.Get(ctx, definitionResource, "", k.definition.GetName())
-	if err != nil {
-		return false
-	}
-	a, b := validatedBy(live), validatedBy(k.definition.Unstructured)
-	return a != nil && b != nil && equality.Semantic.DeepEqual(a, b)
-}
-
-// validatedBy returns the part of a definition that decides about new objects; nil if it is invalid.
-func validatedBy(u *unstructured.Unstructured) *apiextensionsv1.CustomResourceDefinitionSpec {
-	d := &apiextensionsv1.CustomResourceDefinition{}
-	if runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, d) != nil {
-		return nil
-	}
-	apiextensionsv1.SetObjectDefaults_CustomResourceDefinition(d)
-	d.Spec.Conversion = nil // its CA is often injected
-	return &d.Spec
-}
-
-// checkCustom validates the objects of a kind that have a gap.
+// checkCustom validates the objects of a kind.
 func (l local) checkCustom(ctx context.Context, k *customKind, objects []manifests.Object, verdicts []verdict) error {
-	open := slices.DeleteFunc(slices.Clone(k.objects), func(i int) bool { return verdicts[i].gap == "" })
-	if len(open) == 0 {
-		return nil
-	}
 	key := fmt.Appendf(nil, "custom %s %s %x", l.Release, k.Version, packed.DigestOf(k.definition.Unstructured))
-	for _, i := range open {
+	for _, i := range k.objects {
 		key = fmt.Appendf(key, " %x", packed.DigestOf(objects[i].Unstructured))
 	}
 	var answers []CustomAnswer
 	all, err := l.Memory.validate(key, func() (Answer, error) {
-		request := CustomRequest{Definition: l.definitionRequest(k.definition), Version: k.Version, Objects: make([][]byte, len(open))}
-		for n, i := range open {
+		request := CustomRequest{Definition: l.definitionRequest(k.definition), Version: k.Version, Objects: make([][]byte, len(k.objects))}
+		for n, i := range k.objects {
 			request.Objects[n], _ = json.Marshal(objects[i].Object) // the helper reports an empty one
 		}
-		err := l.ask(ctx, CustomFunction, request, &answers)
-		return Answer{Supported: slices.Equal(answers, make([]CustomAnswer, len(open)))}, err
+		err := helper.Call(ctx, CustomFunction, request, &answers)
+		return Answer{Supported: slices.Equal(answers, make([]CustomAnswer, len(k.objects)))}, err
 	})
 	if all.Supported {
-		answers = make([]CustomAnswer, len(open))
+		answers = make([]CustomAnswer, len(k.objects))
 	}
 	failed, err := gapOf(ctx, err)
 	if err != nil {
-		return fmt.Errorf("test the creation of %s: %w", objects[open[0]].ID(), err)
+		return fmt.Errorf("test the creation of %s: %w", objects[k.objects[0]].ID(), err)
 	}
-	for n, i := range open {
+	for n, i := range k.objects {
 		if n < len(answers) {
 			verdicts[i] = l.judgeCustom(k, answers[n])
 		} else if failed.gap != "" {
@@ -197,7 +171,7 @@ func (l local) judgeCustom(k *customKind, a CustomAnswer) verdict {
 func (l local) checkDefinition(ctx context.Context, o manifests.Object) (verdict, error) {
 	memoKey := fmt.Appendf(nil, "definition %s %x", l.Release, packed.DigestOf(o.Unstructured))
 	a, err := l.Memory.validate(memoKey, func() (a Answer, err error) {
-		err = l.ask(ctx, DefinitionFunction, l.definitionRequest(o), &a)
+		err = helper.Call(ctx, DefinitionFunction, l.definitionRequest(o), &a)
 		a.Supported = true
 		return a, err
 	})

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -48,16 +47,10 @@ type stage struct {
 	silent atomic.Bool
 }
 
-// rehearseAll rehearses the objects with these indexes in parallel, and those of the custom kinds
-// that the cluster defines like the manifests.
-func (s *stage) rehearseAll(ctx context.Context, objects []manifests.Object, those []int, custom []*customKind, verdicts []verdict) {
+// rehearseAll rehearses the objects with these indexes in parallel.
+func (s *stage) rehearseAll(ctx context.Context, objects []manifests.Object, those []int, verdicts []verdict) {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	for _, kind := range custom {
-		if s.definedAlike(ctx, kind) {
-			those = slices.Concat(those, kind.objects)
-		}
-	}
 	group := errgroup.Group{}
 	group.SetLimit(atOnce)
 	for _, i := range those {

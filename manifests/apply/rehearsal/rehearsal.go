@@ -6,10 +6,7 @@
 // Most objects are sent to the present cluster as a dry run. This requires that both clusters
 // have the same Kubernetes release. Objects of kinds that the manifests define are validated
 // locally, because the present cluster can have another definition. Objects that no cluster can
-// validate are also checked locally, with the code of the API server.
-//
-// That code is in refloat-helper, which a clone of the repository may not have built yet. Then
-// custom resources also go to the present cluster, if it has the same definition as the manifests.
+// validate are also checked locally, with the code of the API server. That code is in refloat-helper.
 package rehearsal
 
 import (
@@ -23,7 +20,6 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
-	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/redact"
@@ -44,9 +40,6 @@ type Options struct {
 	// Memory contains earlier results. The key is the Digest of the objects. Both are optional.
 	Memory *Memory
 	Digest string
-	// Required is true if the result can prevent the deletion of a cluster. Then refloat-helper is
-	// built if an object needs it. Otherwise such an object is a gap.
-	Required bool
 }
 
 // Refusal is an object that the new API server would reject.
@@ -94,13 +87,6 @@ type verdict struct {
 // for the whole time limit of the caller.
 const aloneLimit = time.Minute
 
-// isBuilt reports whether refloat-helper can be called without a build. Tests replace it.
-var isBuilt = func(ctx context.Context) bool {
-	ctx, cancel := context.WithTimeout(ctx, aloneLimit)
-	defer cancel()
-	return helper.Built(ctx, Function)
-}
-
 // Run rehearses the creation of all objects. It returns an error only if the context is canceled, or
 // with the refusals found so far if refloat-helper is not available.
 func Run(ctx context.Context, objects []manifests.Object, o Options) (*Result, error) {
@@ -126,18 +112,14 @@ func Run(ctx context.Context, objects []manifests.Object, o Options) (*Result, e
 			verdicts[i].gap = "it was not validated"
 		}
 	}
-	built := isBuilt(context.WithoutCancel(ctx))
-	switch {
-	case stage == nil:
+	if stage == nil {
 		for _, i := range others {
 			verdicts[i] = *why
 		}
-	case built:
-		stage.rehearseAll(ctx, objects, others, nil, verdicts)
-	default:
-		stage.rehearseAll(ctx, objects, others, custom, verdicts)
+	} else {
+		stage.rehearseAll(ctx, objects, others, verdicts)
 	}
-	err := local{Options: o, skip: !built && !o.Required}.fillGaps(ctx, objects, custom, others, verdicts)
+	err := local{Options: o}.fillGaps(ctx, objects, custom, others, verdicts)
 	if canceled := ctx.Err(); errors.Is(canceled, context.Canceled) {
 		return nil, fmt.Errorf("test the creation of %d objects: %w", len(objects), canceled)
 	}

@@ -186,6 +186,20 @@ func TestPresentCluster(t *testing.T) {
 	}
 }
 
+// TestDefinitionOfTheManifestsCounts checks that a laxer definition in the present cluster hides no refusal.
+func TestDefinitionOfTheManifestsCounts(t *testing.T) {
+	definition := strings.ReplaceAll(widgets, "example.com", "example.org")
+	stricter := strings.Replace(definition, "most: {type: integer}", "most: {type: integer, maximum: 3}", 1)
+	const widget = "\n{apiVersion: example.org/v1, kind: Widget, metadata: {name: w, namespace: none}, spec: {most: 5}}"
+	created(t, parsed(t, definition))
+	if r := run(t, parsed(t, definition+widget), nil); len(r.Gaps)+len(r.Refusals) > 0 {
+		t.Errorf("with the same definition: %+v", r)
+	}
+	if r := run(t, parsed(t, stricter+widget), nil); !strings.Contains(refused(r)["w"], "spec.most") {
+		t.Errorf("with a stricter definition: %+v", r)
+	}
+}
+
 // TestMemory checks that the same manifests are rehearsed once for each version, unless the
 // result may be temporary.
 func TestMemory(t *testing.T) {

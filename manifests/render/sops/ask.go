@@ -43,11 +43,7 @@ func AnswerOf(err error) Answer {
 // callTimeout limits the decryption of one document, and the start of refloat-helper.
 const callTimeout = 2 * time.Minute
 
-// call waits for a build of refloat-helper first, which can take longer than callTimeout.
 func call(r Request) (a Answer, err error) {
-	if err := helper.Prepare(context.Background(), Function); err != nil {
-		return a, err
-	}
 	ctx, cancel := context.WithTimeout(context.Background(), callTimeout)
 	defer cancel()
 	err = helper.Call(ctx, Function, r, &a)

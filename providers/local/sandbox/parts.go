@@ -107,7 +107,6 @@ var inherited = []string{
 	"HOME", "PATH", "TMPDIR", "USER", "LANG", "TZ", "ZONEINFO", "SSL_CERT_FILE", "SSL_CERT_DIR",
 	"XDG_CACHE_HOME", "XDG_STATE_HOME", "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY",
 	"http_proxy", "https_proxy", "no_proxy", "REFLOAT_ASSETS", "GOGC", "GOMEMLIMIT", "GOMAXPROCS", "GODEBUG",
-	"GO", "GOPATH", "GOCACHE", "GOMODCACHE", "GOPROXY", "GOTOOLCHAIN", "GOSUMDB", "GONOSUMDB", // for a build of refloat-helper
 }
 
 // thisMachine are the addresses that a sandbox may connect to by default, for repositories and

@@ -23,7 +23,6 @@ import (
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
@@ -110,8 +109,9 @@ func (r *tryCall) lintForDemo(ctx context.Context, args []string) (_ *try.Cluste
 
 // demo starts the sandbox, carries out the demo and prints its results.
 func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) error {
-	if err := r.prepareHelper(ctx); err != nil {
-		return cmp.Or(ctx.Err(), err)
+	// Without the helper, the teardown of the night would wait until its time limit.
+	if _, err := helper.Find(helper.Name); err != nil {
+		return err
 	}
 	version, err := r.Start(ctx)
 	if err != nil {
@@ -142,19 +142,6 @@ func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) err
 	kubeconfig := sandbox.Kubeconfig(box.dir)
 	r.Say("\nThe sandbox runs until you press Ctrl-C. To use it in another terminal: export KUBECONFIG=%s", kubeconfig)
 	return cmp.Or(runcmd.ServeUI(ctx, r.Env, false), failure)
-}
-
-// prepareHelper spares a run the wait for refloat-helper, which the time limit of its preflight would end.
-// In a clone that has not built the helper, the example does without it.
-func (r *tryCall) prepareHelper(ctx context.Context) error {
-	switch {
-	case helper.Built(ctx, rehearsal.Function): // outside of a clone, it may still be missing
-		_, err := helper.Find(helper.Name)
-		return err
-	case r.example:
-		return nil
-	}
-	return helper.Prepare(ctx, rehearsal.Function)
 }
 
 // showResults prints the table, and writes the report of the last run: the drill, or the run that failed.

@@ -14,7 +14,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
-	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/schedules/calendar"
@@ -131,10 +130,6 @@ func (o *simulateOptions) read(ctx context.Context, env cli.Env, args []string) 
 	all, err := o.compile(env, in)
 	if err != nil {
 		return nil, cli.UsageError("%s: %w", o.file, err)
-	}
-	if !helper.Built(ctx, helper.SpecFunction) { // a simulation is not worth a build
-		env.Say("Not checked whether an API server accepts %s, because %s is not built. To build it: make build", o.file, helper.Name)
-		return all, nil
 	}
 	if err := in.Validate(ctx); err != nil {
 		return nil, cli.UsageError("%s: %w", o.file, err)
