@@ -2,19 +2,15 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"os"
-	"os/signal"
 
 	_ "github.com/refloat-dev/refloat/cmd/refloat-helper/all"
 	"github.com/refloat-dev/refloat/internal/helper"
 )
 
 func main() {
-	signal.Ignore(os.Interrupt) // refloat gets it too, and ends this program
-	if err := helper.Serve(context.Background(), os.Stdin, os.Stdout); err != nil {
-		fmt.Fprintln(os.Stderr, "refloat-helper:", err)
-		os.Exit(1)
-	}
+	helper.Serve()
+	fmt.Fprintln(os.Stderr, "refloat-helper: this program is called by refloat and has no commands")
+	os.Exit(1)
 }

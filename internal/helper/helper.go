@@ -1,9 +1,8 @@
 // Package helper calls functions in refloat-helper.
 //
 // Some libraries are larger than the rest of refloat: SOPS with the clients of every cloud, and the
-// code with which the API server validates objects. They are in a program of its own. Refloat starts
-// it at the first call, sends requests to its standard input, and reads the answers from its
-// standard output. The program ends with its standard input, so it never outlives Refloat.
+// code with which the API server validates objects. They are in a program of its own. Package subprocess
+// starts it at the first call and ends it.
 package helper
 
 import (
@@ -12,14 +11,16 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 
 	"github.com/refloat-dev/refloat/internal/defect"
+	"github.com/refloat-dev/refloat/internal/subprocess"
 )
 
 // Name is the file name of the program.
 const Name = "refloat-helper"
 
-// UnavailableError means that the program is missing, has another version, or ended.
+// UnavailableError means that the program is missing, has another version, ended, or exceeded a limit.
 // The same call can succeed later.
 type UnavailableError struct {
 	reason string
@@ -76,13 +77,79 @@ func Call(ctx context.Context, name string, request, answer any) error {
 	}
 	f := lookup(name)
 	if f == nil {
-		f = func(ctx context.Context, raw json.RawMessage) (json.RawMessage, error) {
-			return shared.call(ctx, name, raw)
-		}
+		f = remote(name)
 	}
 	result, err := f(ctx, raw)
 	if err != nil {
 		return err
 	}
 	return json.Unmarshal(result, answer)
+}
+
+// question is the message to the program.
+type question struct {
+	Function string
+	Request  json.RawMessage
+}
+
+// response is the message from the program. It has an answer or an error.
+type response struct {
+	Answer json.RawMessage
+	Error  string
+}
+
+// mostRunning limits the copies of the program, because it is large. With two, one slow call does not
+// block the others.
+const mostRunning = 2
+
+var (
+	program = subprocess.InProgram[question, response](Name, Find, mostRunning)
+	// The limits only end a call that is out of control. Callers have shorter time limits.
+	limits = subprocess.Limits{CPU: 10 * time.Minute, Memory: 1 << 30, Answer: 256 << 20}
+)
+
+// remote returns a function that the program answers.
+func remote(name string) function {
+	return func(ctx context.Context, request json.RawMessage) (json.RawMessage, error) {
+		r, _, err := program.Call(ctx, limits, question{Function: name, Request: request})
+		if err != nil {
+			return nil, unanswered(ctx, name, err)
+		}
+		if r.Error != "" {
+			return nil, errors.New(r.Error)
+		}
+		return r.Answer, nil
+	}
+}
+
+// unanswered returns the error for a call that got no response. Unless the caller gave up, it is an
+// UnavailableError, so that nothing is taken for checked.
+func unanswered(ctx context.Context, name string, cause error) error {
+	if missing, ok := errors.AsType[*UnavailableError](cause); ok {
+		return missing
+	}
+	switch {
+	case errors.Is(ctx.Err(), context.DeadlineExceeded):
+		return unavailable("%s did not finish %s in time", Name, name)
+	case ctx.Err() != nil:
+		return fmt.Errorf("wait for %s of %s: %w", name, Name, ctx.Err())
+	}
+	return unavailable("%s did not finish %s: %v", Name, name, cause)
+}
+
+// Serve answers calls with the provided functions. It returns only if Refloat did not start this process.
+func Serve() {
+	new(subprocess.Function[question, response]).Register(Name, respond)
+}
+
+func respond(q question) response {
+	f := lookup(q.Function)
+	if f == nil {
+		return response{Error: "unknown function " + q.Function}
+	}
+	answer, err := f(context.Background(), q.Request)
+	if err != nil {
+		return response{Error: err.Error()}
+	}
+	return response{Answer: answer}
 }

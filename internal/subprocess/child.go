@@ -68,6 +68,7 @@ func (f *Function[Q, A]) serveIfChild() {
 	}
 	for ; ; c = <-calls {
 		r := f.answer(c, ceiling)
+		r.Version = version
 		// Idle children have no share of the memory, and nothing else makes them collect their garbage.
 		if memoryInUse() > initial+c.Limits.Memory/4 {
 			debug.FreeOSMemory()

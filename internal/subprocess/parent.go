@@ -9,10 +9,13 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"runtime"
 	"slices"
 	"sync"
 	"syscall"
 	"time"
+
+	"golang.org/x/sync/semaphore"
 )
 
 // kind tells which calls a child can serve. It cannot raise its memory limit.
@@ -33,8 +36,8 @@ type process struct {
 	expiry *time.Timer
 }
 
-func start(k kind) (*process, error) {
-	path, err := executable()
+func start(k kind, find func() (string, error)) (*process, error) {
+	path, err := find()
 	if err != nil {
 		return nil, err
 	}
@@ -129,13 +132,22 @@ func (p *process) stop() {
 // idleTime is how long a child waits for another call.
 const idleTime = time.Minute
 
-// idle has the children that wait for a call.
-var idle pool
-
-// pool keeps at most mostParallel processes, the most recently used one last.
+// pool has the children of one program.
 type pool struct {
-	mu        sync.Mutex
+	// turns has that many places for calls that run at the same time.
+	turns  *semaphore.Weighted
+	places int64
+	// most limits the children that wait for a call.
+	most int
+
+	mu sync.Mutex
+	// processes wait for a call, the most recently used one last.
 	processes []*process
+}
+
+func newPool(most int) *pool {
+	places := int64(min(runtime.GOMAXPROCS(0), most)) // more calls than cores would only slow each other down
+	return &pool{turns: semaphore.NewWeighted(places), places: places, most: most}
 }
 
 // take removes a process of the kind from the pool; nil if there is none.
@@ -160,7 +172,7 @@ func (l *pool) remove(matches func(*process) bool) *process {
 func (l *pool) put(p *process) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if len(l.processes) == mostParallel {
+	if len(l.processes) == l.most {
 		l.processes[0].expiry.Stop()
 		l.processes[0].stop()
 		l.processes = slices.Delete(l.processes, 0, 1)

@@ -6,6 +6,8 @@
 // parent's environment except the time zone, and it ends with its standard input, so it never
 // outlives the parent. Starting it costs more than most calls, so it serves one call after another.
 //
+// A function with large libraries can be in another program of Refloat instead; see InProgram.
+//
 // The child has the rights of its parent. The function must not give its input access to files or
 // the network.
 package subprocess
@@ -14,10 +16,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"time"
 
-	"golang.org/x/sync/semaphore"
+	"github.com/refloat-dev/refloat/internal/release"
 )
 
 // Call wraps these errors if a function exceeded a limit.
@@ -28,8 +29,8 @@ var (
 	ErrAnswer = errors.New("its result is too large")
 )
 
-// ErrUnavailable is wrapped if the child could not be started, was killed, or got no CPU time. The
-// same call can succeed later.
+// ErrUnavailable is wrapped if the child could not be started, was killed, got no CPU time, or has
+// another version. The same call can succeed later.
 var ErrUnavailable = errors.New("the child process is not available")
 
 // Limits limit one call.
@@ -48,13 +49,26 @@ type Limits struct {
 type Function[Q, A any] struct {
 	name string
 	run  func(Q) A
+	// find returns the path of the program of the child.
+	find func() (string, error)
+	pool *pool
 }
 
 // Register sets the function and its unique name. It must be called from an init function. In a
 // child that was started for this function, it serves calls and never returns.
 func (f *Function[Q, A]) Register(name string, run func(Q) A) {
-	f.name, f.run = name, run
+	*f = Function[Q, A]{name: name, run: run, find: executable, pool: copies}
 	f.serveIfChild()
+}
+
+// InProgram returns the function that another program registers under its own name. It has at most that many
+// children. Its calls do not wait for those of other functions, which can take minutes.
+func InProgram[Q, A any](name string, find func(name string) (string, error), most int) *Function[Q, A] {
+	return &Function[Q, A]{
+		name: name,
+		find: func() (string, error) { return find(name) },
+		pool: newPool(most),
+	}
 }
 
 const (
@@ -67,18 +81,18 @@ const (
 	wallClockTimeout = 20 * time.Minute
 )
 
-// More calls than cores would only slow each other down.
-var (
-	places = int64(min(runtime.GOMAXPROCS(0), mostParallel))
-	turns  = semaphore.NewWeighted(places)
-)
+// copies is the pool of all functions that run in a copy of this program.
+var copies = newPool(mostParallel)
+
+// version must be the same in the parent and the child, because their messages can change in any release.
+var version = release.Version()
 
 // Call runs the function and returns its result and the CPU time that it took. If ctx ends, it kills
 // the child and returns the cause. No error contains anything of the request.
 //
 // The function first gets a share of the memory. If that is not enough, it runs again alone.
 func (f *Function[Q, A]) Call(ctx context.Context, limits Limits, request Q) (A, time.Duration, error) {
-	if f.run == nil {
+	if f.find == nil {
 		var none A
 		return none, 0, errors.New("internal error in Refloat; please report it: a function for a child process is not registered")
 	}
@@ -95,24 +109,24 @@ func (f *Function[Q, A]) Call(ctx context.Context, limits Limits, request Q) (A,
 func (f *Function[Q, A]) inTurn(ctx context.Context, limits Limits, alone bool, request Q) (reply[A], error) {
 	needed := int64(1)
 	if alone {
-		needed = places
+		needed = f.pool.places
 	}
-	if turns.Acquire(ctx, needed) != nil {
+	if f.pool.turns.Acquire(ctx, needed) != nil {
 		return reply[A]{}, context.Cause(ctx)
 	}
-	defer turns.Release(needed)
+	defer f.pool.turns.Release(needed)
 	ctx, cancel := context.WithTimeoutCause(ctx, wallClockTimeout, fmt.Errorf("%w: the machine is too busy; try again", ErrUnavailable))
 	defer cancel()
 	if alone {
-		idle.stopAll()
+		f.pool.stopAll()
 	}
 	kind := kind{function: f.name, memory: limits.Memory}
 	for {
-		p := idle.take(kind)
+		p := f.pool.take(kind)
 		reused := p != nil
 		if !reused {
 			var err error
-			if p, err = start(kind); err != nil {
+			if p, err = start(kind, f.find); err != nil {
 				return reply[A]{}, fmt.Errorf("%w: %w", ErrUnavailable, err)
 			}
 		}
@@ -123,16 +137,24 @@ func (f *Function[Q, A]) inTurn(ctx context.Context, limits Limits, alone bool, 
 			continue // it may have been killed while it was idle
 		case err != nil:
 			return reply[A]{}, err
+		case r.Version != version:
+			p.stop() // the next call may find the right one
+			return reply[A]{}, otherVersion(p.cmd.Path, r.Version)
 		case r.Panic != "":
 			p.stop()
 			return reply[A]{}, fmt.Errorf("internal error in Refloat; please report it: %s", r.Panic)
 		case alone:
 			p.stop() // it holds much memory
 		default:
-			idle.put(p)
+			f.pool.put(p)
 		}
 		return r, nil
 	}
+}
+
+func otherVersion(path, other string) error {
+	return fmt.Errorf("%w: %s has version %s, and refloat has version %s: install both from the same release, and restart refloat",
+		ErrUnavailable, path, other, version)
 }
 
 // call is the message to the child.
@@ -147,4 +169,6 @@ type reply[A any] struct {
 	CPU    time.Duration
 	// Panic describes a panic of the function.
 	Panic string
+	// Version is that of the child.
+	Version string
 }

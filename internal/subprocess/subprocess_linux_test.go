@@ -176,7 +176,7 @@ func TestParallelCallsGetTheirOwnAnswers(t *testing.T) {
 }
 
 func TestSecretsStayOnTheirSide(t *testing.T) {
-	idle.stopAll()
+	copies.stopAll()
 	t.Setenv("TOKEN", "canary")
 	if env := ask(t, limits, order{Do: "environment"}).Text; env == "" || strings.Contains(env, "canary") {
 		t.Errorf("the child has the environment %q", env)
@@ -223,7 +223,7 @@ func TestCancellationEndsTheChild(t *testing.T) {
 }
 
 func TestKilledChildIsUnavailable(t *testing.T) {
-	idle.stopAll()
+	copies.stopAll()
 	result := make(chan error)
 	pid, _ := spinning(t, func(path string) {
 		go func() {
@@ -249,6 +249,38 @@ func TestChildEndsWithKilledParent(t *testing.T) {
 	parent.Wait()
 	if _, err := io.ReadAll(alive); err != nil {
 		t.Errorf("the child still runs: %v", err)
+	}
+}
+
+// TestAnotherProgramHasItsOwnTurns checks that its calls do not wait for renderings, and that they share
+// the given number of children.
+func TestAnotherProgramHasItsOwnTurns(t *testing.T) {
+	if err := copies.turns.Acquire(t.Context(), copies.places); err != nil {
+		t.Fatal(err)
+	}
+	defer copies.turns.Release(copies.places)
+	other := InProgram[order, outcome]("probe", func(string) (string, error) { return executable() }, 1)
+	defer other.pool.stopAll()
+	var calls sync.WaitGroup
+	for range 8 {
+		calls.Go(func() {
+			if _, _, err := other.Call(t.Context(), limits, order{}); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	calls.Wait()
+	if n := len(other.pool.processes); n != 1 {
+		t.Errorf("%d children", n)
+	}
+}
+
+func TestChildOfAnotherVersionIsNotKept(t *testing.T) {
+	pid := ask(t, limits, order{}).PID
+	defer func(before string) { version = before }(version)
+	version = "v0.0.1"
+	if _, _, err := probe.Call(t.Context(), limits, order{}); !errors.Is(err, ErrUnavailable) || syscall.Kill(pid, 0) == nil {
+		t.Errorf("got %v, or the child still runs", err)
 	}
 }
 
