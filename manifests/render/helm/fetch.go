@@ -46,31 +46,53 @@ func (f *Fetcher) Fetch(ctx context.Context, ref Ref) (*Fetched, error) {
 	if err != nil {
 		return nil, err
 	}
-	limits := f.Limits.withDefaults()
-	ctx, cancel := context.WithTimeoutCause(ctx, limits.FetchTime, errFetchTime)
-	defer cancel()
-	manifest, downloaded := ref.Manifest, false
-	data, err := f.Inputs.File(ref.InputName, func() (data []byte, err error) {
-		if ref.Digest != "" {
-			if data, ok := f.cache().get(ref.Digest, limits.ArchiveBytes); ok {
-				return data, nil
-			}
-		}
-		downloaded = true
-		data, manifest, err = f.download(ctx, r, limits)
-		return data, err
-	})
+	got, err := f.read(ctx, r)
 	if err != nil {
 		return nil, err
 	}
-	if got := digestOf(data); ref.Digest != "" && got != ref.Digest {
-		return nil, &DigestError{Repository: r.display, Name: ref.Name, Version: ref.Version, Want: ref.Digest, Got: got}
+	if ref.Digest != "" && got.Digest != ref.Digest {
+		return nil, &DigestError{Repository: r.display, Name: ref.Name, Version: ref.Version, Want: ref.Digest, Got: got.Digest}
 	}
-	fetched, err := r.fetched(data, manifest, limits)
-	if err == nil && downloaded {
-		_ = f.cache().put(fetched.Pinned.Digest, data) // a full disk must not fail a rebuild
+	c, err := FromArchive(got.Data, f.Limits)
+	if err != nil {
+		return nil, fmt.Errorf("chart %s of %s: %w", printable(ref.Name), r.display, err)
 	}
-	return fetched, err
+	f.keep(got)
+	return &Fetched{Chart: c, Pinned: Pinned{
+		Repository: r.display, Name: ref.Name, Version: c.Version, Digest: got.Digest, Manifest: got.Manifest, PlainHTTP: ref.PlainHTTP,
+	}}, nil
+}
+
+// read returns the archive of a chart or the layer of an artifact: from a replay, from the cache or from the server.
+func (f *Fetcher) read(ctx context.Context, r *address) (_ *Layer, err error) {
+	limits := f.Limits.withDefaults()
+	ctx, cancel := context.WithTimeoutCause(ctx, limits.FetchTime, errFetchTime)
+	defer cancel()
+	got := &Layer{Manifest: r.ref.Manifest} // only a download tells it, so the other two rely on the pin
+	got.Data, err = f.Inputs.File(r.ref.InputName, func() (data []byte, err error) {
+		if r.pinned() {
+			if data, ok := f.cache().get(r.ref.Digest, limits.ArchiveBytes); ok {
+				return data, nil
+			}
+		}
+		got.downloaded = true
+		data, got.Manifest, err = f.download(ctx, r, limits)
+		return data, err
+	})
+	got.Digest = digestOf(got.Data)
+	return got, err
+}
+
+// pinned reports whether the cache can answer without the server. The result for an artifact needs its manifest too.
+func (r *address) pinned() bool {
+	return r.ref.Digest != "" && (r.what != artifacts || r.ref.Manifest != "")
+}
+
+// keep stores a download in the cache, after the caller has checked it.
+func (f *Fetcher) keep(got *Layer) {
+	if got.downloaded {
+		_ = f.cache().put(got.Digest, got.Data) // a full disk must not fail a rebuild
+	}
 }
 
 // download returns an archive, and the digest of its manifest if it is from a registry.
@@ -85,18 +107,6 @@ func (f *Fetcher) download(ctx context.Context, r *address, limits Limits) (data
 	}
 	data, err = f.fetchHTTP(ctx, r, c, limits)
 	return data, "", err
-}
-
-// fetched reads an archive. The version is that of its Chart.yaml.
-func (r *address) fetched(data []byte, manifest string, limits Limits) (*Fetched, error) {
-	c, err := FromArchive(data, limits)
-	if err != nil {
-		return nil, fmt.Errorf("chart %s of %s: %w", printable(r.ref.Name), r.display, err)
-	}
-	return &Fetched{Chart: c, Pinned: Pinned{
-		Repository: r.display, Name: r.ref.Name, Version: c.Version, Digest: digestOf(data), Manifest: manifest,
-		PlainHTTP: r.ref.PlainHTTP,
-	}}, nil
 }
 
 func (f *Fetcher) cache() cache {

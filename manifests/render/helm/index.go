@@ -93,7 +93,9 @@ func (r *address) choose(idx *index) (indexEntry, error) {
 func (r *address) noVersion(versions []string) error {
 	near, prerelease := nearVersions(versions)
 	want := cmp.Or(r.ref.Version, "*")
-	return &NotFoundError{Repository: r.display, Name: printable(r.ref.Name), Version: printable(want), Near: near, Prerelease: prerelease}
+	return &NotFoundError{
+		what: r.what, Repository: r.display, Name: printable(r.ref.Name), Version: printable(want), Near: near, Prerelease: prerelease,
+	}
 }
 
 // archiveURL returns the address of the archive. Relative addresses are relative to the repository.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 
 	ocidigest "github.com/opencontainers/go-digest"
@@ -38,7 +39,7 @@ func (r *address) repository(c *client) (*remote.Repository, error) {
 	}, nil
 }
 
-// fetchOCI downloads an archive from a registry. It also returns the digest of the manifest.
+// fetchOCI downloads the layer of a chart or an artifact. It also returns the digest of the manifest.
 func (f *Fetcher) fetchOCI(ctx context.Context, r *address, c *client, limits Limits) (data []byte, manifest string, err error) {
 	repo, err := r.repository(c)
 	if err != nil {
@@ -51,6 +52,9 @@ func (f *Fetcher) fetchOCI(ctx context.Context, r *address, c *client, limits Li
 	desc, err := repo.Resolve(ctx, reference)
 	if errors.Is(err, errdef.ErrNotFound) {
 		tags, _ := r.tags(ctx, repo)
+		if r.what == artifacts { // its tags need not be versions
+			return nil, "", &NotFoundError{what: artifacts, Repository: r.display, Version: printable(reference), Near: nearNames(tags, reference)}
+		}
 		return nil, "", r.noVersion(tags)
 	}
 	if err != nil {
@@ -90,6 +94,8 @@ func (r *address) reference(ctx context.Context, repo *remote.Repository) (strin
 	switch {
 	case r.ref.Manifest != "":
 		return r.ref.Manifest, nil
+	case r.what == artifacts:
+		return r.artifactTag(ctx, repo)
 	case isExact(want), !isRange(want):
 		return tagOf(want), nil
 	}
@@ -110,20 +116,16 @@ func (r *address) reference(ctx context.Context, repo *remote.Repository) (strin
 // tagOf converts a version to a tag, which cannot contain a plus sign.
 func tagOf(version string) string { return strings.ReplaceAll(version, "+", "_") }
 
-// tags returns the tags of the repository as versions.
+// tags returns the tags of the repository. Those of a chart are converted to versions.
 func (r *address) tags(ctx context.Context, repo *remote.Repository) ([]string, error) {
-	all, err := r.plainTags(ctx, repo)
-	for i, tag := range all {
-		all[i] = strings.ReplaceAll(tag, "_", "+")
-	}
-	return all, err
-}
-
-// plainTags returns the tags of the repository unchanged.
-func (r *address) plainTags(ctx context.Context, repo *remote.Repository) ([]string, error) {
 	var all []string
 	err := repo.Tags(ctx, "", func(page []string) error {
-		all = append(all, page...)
+		for _, tag := range page {
+			if r.what != artifacts {
+				tag = strings.ReplaceAll(tag, "_", "+")
+			}
+			all = append(all, tag)
+		}
 		if len(all) > mostTags {
 			return fmt.Errorf("%s %s: more than %d tags: %w", r.what, r.display, mostTags, ErrLimit)
 		}
@@ -155,33 +157,47 @@ func (r *address) malformed() error {
 	return invalidf("%s %s: the manifest of %s is malformed", r.what, r.display, printable(r.ociName()))
 }
 
-// layer returns the layer with the chart's archive.
+// layer returns the first layer that the request accepts.
 func (r *address) layer(ctx context.Context, repo *remote.Repository, desc ocispec.Descriptor, limits Limits) (ocispec.Descriptor, error) {
-	none := ocispec.Descriptor{}
 	layers, err := r.layers(ctx, repo, desc)
 	if err != nil {
-		return none, err
+		return ocispec.Descriptor{}, err
 	}
-	for _, l := range layers {
-		want := r.ref.MediaType
-		isChart := l.MediaType == LayerType || l.MediaType == legacyChartLayer
-		if want != "" && l.MediaType != want || want == "" && !isChart {
-			continue
-		}
-		if l.Size > limits.ArchiveBytes {
-			return none, fmt.Errorf("%s %s: the archive of chart %s is larger than %d bytes: %w",
-				r.what, r.display, printable(r.ref.Name), limits.ArchiveBytes, ErrLimit)
-		}
-		if l.Digest.Validate() != nil || l.Digest.Algorithm() != ocidigest.SHA256 || l.Size < 0 {
-			return none, r.malformed()
-		}
-		return l, nil
+	at := slices.IndexFunc(layers, r.accepts)
+	if at < 0 {
+		return ocispec.Descriptor{}, r.noLayer(desc, layers)
 	}
+	l := layers[at]
+	switch {
+	case l.Digest.Validate() != nil, l.Digest.Algorithm() != ocidigest.SHA256, l.Size < 0:
+		return l, r.malformed()
+	case l.Size > limits.ArchiveBytes:
+		return l, fmt.Errorf("%s %s: the archive of %s is larger than %d bytes: %w",
+			r.what, r.display, printable(r.ociName()), limits.ArchiveBytes, ErrLimit)
+	}
+	return l, nil
+}
+
+func (r *address) accepts(l ocispec.Descriptor) bool {
 	if r.ref.MediaType != "" {
-		return none, invalidf("%s %s: %s has no layer of type %s", r.what, r.display, printable(r.ociName()), printable(r.ref.MediaType))
+		return l.MediaType == r.ref.MediaType
 	}
-	return none, invalidf("%s %s: %s is not a Helm chart but %s",
-		r.what, r.display, printable(r.ociName()), printable(desc.MediaType))
+	return r.what == artifacts || l.MediaType == LayerType || l.MediaType == legacyChartLayer
+}
+
+// noLayer explains why the request accepts none of the layers of a manifest.
+func (r *address) noLayer(manifest ocispec.Descriptor, layers []ocispec.Descriptor) error {
+	name, problem := printable(r.ociName()), "has no layer"
+	if r.what == artifacts {
+		name = "the artifact" // its name is part of the address
+	}
+	switch {
+	case r.ref.MediaType != "" && len(layers) > 0:
+		problem = fmt.Sprintf("has no layer of type %s, but one of type %s", printable(r.ref.MediaType), printable(layers[0].MediaType))
+	case r.what != artifacts:
+		problem = "is not a Helm chart but " + printable(manifest.MediaType)
+	}
+	return invalidf("%s %s: %s %s", r.what, r.display, name, problem)
 }
 
 // ociFailed converts an error from a registry.

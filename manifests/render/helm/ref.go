@@ -79,6 +79,8 @@ type address struct {
 	url     *url.URL
 	display string
 	secrets secrets
+	// artifact is the request for a layer, if what is artifacts.
+	artifact LayerRef
 }
 
 func newAddress(ref Ref) (*address, error) {
