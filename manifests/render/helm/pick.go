@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // pick selects a version like Helm and Flux: the exact string, else the highest version in the
@@ -39,7 +41,7 @@ func highest(versions []string, inRange *semver.Constraints) (chosen string) {
 	return chosen
 }
 
-// shownNear limits how many names or versions a message suggests.
+// shownNear limits how many versions a message suggests.
 const shownNear = 5
 
 // nearVersions returns the highest versions for a message. The second result is true if there are
@@ -62,37 +64,12 @@ func nearVersions(versions []string) ([]string, bool) {
 }
 
 // nearNames returns the names that are most similar to a missing name.
-func nearNames(names []string, name string) []string {
-	type scored struct {
-		name  string
-		score int
-	}
-	var all []scored
-	for _, n := range names {
-		score := commonPrefix(n, name)
-		if strings.Contains(n, name) || strings.Contains(name, n) {
-			score += len(name)
-		}
-		if score >= 2 {
-			all = append(all, scored{n, score})
-		}
-	}
-	slices.SortFunc(all, func(a, b scored) int {
-		return cmp.Or(cmp.Compare(b.score, a.score), strings.Compare(a.name, b.name))
-	})
-	near := make([]string, 0, shownNear)
-	for _, s := range all[:min(shownNear, len(all))] {
-		near = append(near, printable(s.name))
+func nearNames(names []string, name string) (near []string) {
+	const longest = 250 // the comparison takes longer with each character
+	for _, n := range text.Near(text.Shorten(name, longest), names) {
+		near = append(near, printable(n))
 	}
 	return near
-}
-
-func commonPrefix(a, b string) int {
-	n := 0
-	for n < len(a) && n < len(b) && a[n] == b[n] {
-		n++
-	}
-	return n
 }
 
 // isExact reports whether the text is a single version and not a range or a tag.
