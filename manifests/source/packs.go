@@ -3,16 +3,15 @@ package source
 import (
 	"context"
 	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
+	"regexp"
 	"time"
 
 	"github.com/go-git/go-git/v5/plumbing"
 
 	"github.com/refloat-dev/refloat/internal/atomicfile"
+	"github.com/refloat-dev/refloat/internal/diskcache"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -28,6 +27,8 @@ type packCache struct {
 }
 
 const packSuffix = ".pack"
+
+var packName = regexp.MustCompile(`\.pack$`)
 
 func (c packCache) folder() string {
 	return filepath.Join(c.dir, text.Digest(c.url)[:32])
@@ -52,7 +53,7 @@ func (c packCache) load(ctx context.Context, commit plumbing.Hash, budget *budge
 			return st
 		}
 	}
-	pack, err := readRegular(file, c.limits.PackBytes)
+	pack, err := diskcache.Read(file, c.limits.PackBytes)
 	if err != nil {
 		return nil
 	}
@@ -80,18 +81,6 @@ func (c packCache) opened(file string, st *store) {
 	}
 }
 
-// readRegular returns the content of a regular file, if it is not too large.
-func readRegular(file string, limit int64) ([]byte, error) {
-	info, err := os.Lstat(file)
-	if err != nil {
-		return nil, err
-	}
-	if !info.Mode().IsRegular() || info.Size() > limit {
-		return nil, fs.ErrInvalid
-	}
-	return os.ReadFile(file)
-}
-
 // save stores a commit's pack, its tags and its record, and then removes old entries.
 func (c packCache) save(got fetched) error {
 	if c.dir == "" {
@@ -111,52 +100,8 @@ func (c packCache) save(got fetched) error {
 		return err
 	}
 	c.opened(file, got.store)
-	c.shrink(file)
+	for _, pack := range diskcache.Trim(c.dir, packName, c.limits.CacheBytes, file) {
+		removeBeside(pack)
+	}
 	return nil
-}
-
-// abandonedAfter is the age at which an unfinished file is removed. No process writes for that
-// long.
-const abandonedAfter = time.Hour
-
-// shrink removes the least recently used packs until the rest fits. It never removes keep. Errors
-// are ignored, because they must not fail a fetch.
-func (c packCache) shrink(keep string) {
-	type entry struct {
-		path string
-		size int64
-		used time.Time
-	}
-	var (
-		entries []entry
-		total   int64
-	)
-	_ = filepath.WalkDir(c.dir, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || !d.Type().IsRegular() {
-			return nil
-		}
-		info, err := d.Info()
-		if err != nil {
-			return nil
-		}
-		if strings.HasPrefix(d.Name(), atomicfile.Prefix) && time.Since(info.ModTime()) > abandonedAfter {
-			_ = os.Remove(path)
-			return nil
-		}
-		if strings.HasSuffix(d.Name(), packSuffix) {
-			entries = append(entries, entry{path, info.Size(), info.ModTime()})
-			total += info.Size()
-		}
-		return nil
-	})
-	slices.SortFunc(entries, func(a, b entry) int { return a.used.Compare(b.used) })
-	for _, e := range entries {
-		if total <= c.limits.CacheBytes {
-			return
-		}
-		if e.path != keep && os.Remove(e.path) == nil {
-			total -= e.size
-			removeBeside(e.path)
-		}
-	}
 }

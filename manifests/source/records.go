@@ -12,6 +12,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 
 	"github.com/refloat-dev/refloat/internal/atomicfile"
+	"github.com/refloat-dev/refloat/internal/diskcache"
 )
 
 const (
@@ -35,7 +36,7 @@ func (c packCache) commitFile(commit plumbing.Hash) string {
 }
 
 func (c packCache) commitRecord(commit plumbing.Hash) (record, bool) {
-	content, err := readRegular(c.commitFile(commit), maxRecordBytes)
+	content, err := diskcache.Read(c.commitFile(commit), maxRecordBytes)
 	var r record
 	if err != nil || json.Unmarshal(content, &r) != nil {
 		return record{}, false
@@ -73,7 +74,7 @@ func (c packCache) loadTags(commit plumbing.Hash) [][]byte {
 	names := inFolder(c.folder(), commit.String()+".*"+tagSuffix)
 	var tags [][]byte
 	for _, name := range names[:min(len(names), maxTags)] {
-		raw, err := readRegular(name, maxTagBytes)
+		raw, err := diskcache.Read(name, maxTagBytes)
 		if err != nil {
 			continue
 		}

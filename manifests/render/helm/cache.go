@@ -1,20 +1,16 @@
 package helm
 
 import (
-	"cmp"
-	"encoding/hex"
 	"fmt"
-	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
+	"regexp"
 	"time"
 
 	ocidigest "github.com/opencontainers/go-digest"
 
 	"github.com/refloat-dev/refloat/internal/atomicfile"
+	"github.com/refloat-dev/refloat/internal/diskcache"
 )
 
 // cache stores archives in a directory, named by their digest. It checks the digest of each file
@@ -23,6 +19,9 @@ type cache struct {
 	dir  string
 	most int64
 }
+
+// archiveName matches only the files of the cache, because users can choose a directory that has others.
+var archiveName = regexp.MustCompile(`^[0-9a-f]{64}\.tgz$`)
 
 func (c cache) path(digest string) string {
 	return filepath.Join(c.dir, ocidigest.Digest(digest).Encoded()+".tgz")
@@ -33,22 +32,16 @@ func (c cache) get(digest string, limit int64) ([]byte, bool) {
 		return nil, false
 	}
 	name := c.path(digest)
-	info, err := os.Lstat(name)
-	if err != nil || !info.Mode().IsRegular() || info.Size() > limit {
-		return nil, false
-	}
-	f, err := os.Open(name)
+	data, err := diskcache.Read(name, limit)
 	if err != nil {
 		return nil, false
 	}
-	defer f.Close()
-	data, err := io.ReadAll(io.LimitReader(f, limit+1))
-	if err != nil || digestOf(data) != digest {
+	if digestOf(data) != digest {
 		_ = os.Remove(name) // damaged: the next request downloads it again
 		return nil, false
 	}
 	now := time.Now()
-	_ = os.Chtimes(name, now, now) // trim removes the least recently used files first
+	_ = os.Chtimes(name, now, now) // Trim removes the least recently used files first
 	return data, true
 }
 
@@ -62,40 +55,6 @@ func (c cache) put(digest string, data []byte) error {
 	if err := atomicfile.Write(c.path(digest), data, os.Rename); err != nil {
 		return fmt.Errorf("cannot write to the chart cache: %w", err)
 	}
-	c.trim(digest)
+	diskcache.Trim(c.dir, archiveName, c.most, c.path(digest))
 	return nil
-}
-
-// trim removes the least recently used files until the rest fits.
-func (c cache) trim(keep string) {
-	entries, err := os.ReadDir(c.dir)
-	if err != nil {
-		return
-	}
-	var files []fs.FileInfo
-	var sum int64
-	for _, e := range entries {
-		name, isArchive := strings.CutSuffix(e.Name(), ".tgz")
-		if _, err := hex.DecodeString(name); !isArchive || err != nil {
-			continue
-		}
-		if info, err := e.Info(); err == nil && info.Mode().IsRegular() {
-			files = append(files, info)
-			sum += info.Size()
-		}
-	}
-	slices.SortFunc(files, func(a, b fs.FileInfo) int {
-		return cmp.Or(a.ModTime().Compare(b.ModTime()), strings.Compare(a.Name(), b.Name()))
-	})
-	for _, f := range files {
-		if sum <= c.most {
-			return
-		}
-		if f.Name() == filepath.Base(c.path(keep)) {
-			continue
-		}
-		if os.Remove(filepath.Join(c.dir, f.Name())) == nil {
-			sum -= f.Size()
-		}
-	}
 }
