@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -73,6 +74,9 @@ func renderedPath(t *testing.T, dir, path string) (in lint.Input) {
 	result, err := render.Render(context.Background(), snapshot, []string{path}, render.Options{Decrypt: lint.Closed{}})
 	if err == nil {
 		in.Objects = result.Objects
+		for i, o := range in.Objects { // as an expansion does for the objects of a state path
+			in.Objects[i].Rules, _ = argocd.RulesOf(o)
+		}
 	} else if in.Faults = lint.FaultsOf(err); len(in.Faults) == 0 {
 		t.Fatal(err)
 	}

@@ -13,39 +13,20 @@ import (
 	"github.com/refloat-dev/refloat/manifests/order"
 )
 
-const (
-	dependsOnAnnotation = "config.kubernetes.io/depends-on"
-	waveAnnotation      = "argocd.argoproj.io/sync-wave"
-	hookAnnotation      = "argocd.argoproj.io/hook"
-)
-
-// declared returns the objects in the depends-on annotation and the invalid references.
-func declared(it *item) (ids []manifests.ID, unreadable []string) {
-	value, ok := it.Annotations[dependsOnAnnotation]
-	if !ok {
-		return nil, nil
-	}
-	for _, text := range strings.Split(value, ",") {
-		text = strings.TrimSpace(text)
-		if id, err := order.ParseReference(text); err == nil {
-			ids = append(ids, id)
-		} else {
-			unreadable = append(unreadable, text)
-		}
-	}
-	return ids, unreadable
-}
-
 // dependsOn reports dependencies on missing objects and invalid references.
 func dependsOn(c *checker) {
 	for _, it := range c.Items {
-		ids, unreadable := declared(it)
-		for _, text := range unreadable {
+		ids := fluxDependencies(it)
+		for _, text := range order.References(it) {
+			if id, err := order.ParseReference(text); err == nil {
+				ids = append(ids, id)
+				continue
+			}
 			c.report(it, finding{rule: "missing-dependency", subject: text,
 				message: fmt.Sprintf("%s declares that it depends on %q, which is not an object", it.ID, text),
 				fix:     "Write group/kind/name, or group/namespaces/namespace/kind/name, with an empty group for core kinds."})
 		}
-		for _, id := range append(ids, fluxDependencies(it)...) {
+		for _, id := range ids {
 			if c.target(id) == nil {
 				c.report(it, finding{rule: "missing-dependency", subject: id.String(), by: c.brings(id.Namespace, append(c.cannotContain(id), it)...),
 					message: fmt.Sprintf("%s declares that it depends on %s, which is missing", it.ID, id)})
@@ -74,36 +55,16 @@ func (p place) beside(other place) string {
 // placed returns the declared place of an object. It returns false if the object is not part of
 // a normal sync.
 func placed(it *item) (place, bool) {
-	if it.Rules != nil {
-		return place{int(it.Rules.Phase), it.Rules.Wave}, it.Rules.Write != manifests.WriteNever
-	}
-	wave, err := strconv.Atoi(strings.TrimSpace(it.Annotations[waveAnnotation]))
-	if err != nil {
-		wave = 0
-	}
-	hooks := strings.Split(it.Annotations[hookAnnotation], ",")
-	for i := range hooks {
-		hooks[i] = strings.TrimSpace(hooks[i])
-	}
-	switch {
-	case contains(hooks, "PreSync"):
-		return place{-1, wave}, true
-	case contains(hooks, "", "Sync"):
-		return place{0, wave}, true
-	case contains(hooks, "PostSync"):
-		return place{1, wave}, true
-	}
-	return place{}, false
+	rules := it.EffectiveRules()
+	return place{int(rules.Phase), rules.Wave}, !it.NeverWritten()
 }
 
 // waves reports sync waves that put an object before one that it needs.
 func waves(c *checker) {
 	for _, it := range c.Items {
-		if text, ok := it.Annotations[waveAnnotation]; ok {
-			if _, err := strconv.Atoi(strings.TrimSpace(text)); err != nil {
-				c.report(it, finding{rule: "sync-wave-contradiction", severity: Warning, subject: waveAnnotation,
-					message: fmt.Sprintf("sync-wave %q of %s is not a whole number and counts as 0", text, it.ID)})
-			}
+		if _, err := manifests.WaveOf(it.Unstructured); err != nil {
+			c.report(it, finding{rule: "sync-wave-contradiction", severity: Warning, subject: manifests.SyncWave,
+				message: fmt.Sprintf("sync-wave %q of %s is not a whole number and counts as 0", it.Annotations[manifests.SyncWave], it.ID)})
 		}
 		if ns := c.Find(index.Namespace, "", it.ID.Namespace); ns != nil && !createdByUnit(c, ns) {
 			contradiction(c, it, ns, Warning, "it is in")
@@ -150,7 +111,7 @@ func contradiction(c *checker, it, needed *item, severity Severity, how string) 
 	}
 }
 
-// cycles reports cycles in the declared order. It first removes problems that other rules
+// cycles reports cycles in the declared order. It leaves out problems that other rules
 // report, so that the graph can be built.
 func cycles(c *checker) {
 	fluxCycles(c)
@@ -163,7 +124,7 @@ func cycles(c *checker) {
 			scopes[it.ID.GroupKind()] = namespaced
 		}
 		if namespaced == (it.ID.Namespace != "") {
-			graphed = append(graphed, repaired(c, it))
+			graphed = append(graphed, it.Object)
 		}
 	}
 	graph, err := order.Build(graphed, order.Options{
@@ -172,6 +133,10 @@ func cycles(c *checker) {
 			return scopes[gvk.GroupKind()], !c.installedLater(gvk.GroupKind())
 		},
 		ExistingNamespace: func(string) bool { return true },
+		SkipReference: func(from manifests.ID, text string) bool {
+			to, err := order.ParseReference(text)
+			return err != nil || to == from || c.Get(to) == nil
+		},
 	})
 	if err == nil {
 		deadlocks(c, graph)
@@ -184,33 +149,6 @@ func cycles(c *checker) {
 	for _, fault := range faults {
 		orderFault(c, fault)
 	}
-}
-
-// repaired returns the object without invalid references.
-func repaired(c *checker, it *item) manifests.Object {
-	ids, unreadable := declared(it)
-	kept := make([]string, 0, len(ids))
-	for _, id := range ids {
-		if c.Get(id) != nil && id != it.ID {
-			middle := id.Kind
-			if id.Namespace != "" {
-				middle = "namespaces/" + id.Namespace + "/" + id.Kind
-			}
-			kept = append(kept, id.Group+"/"+middle+"/"+id.Name)
-		}
-	}
-	if len(unreadable) == 0 && len(kept) == len(ids) {
-		return it.Object
-	}
-	o := it.Object
-	o.Unstructured = o.Unstructured.DeepCopy()
-	annotations := o.GetAnnotations()
-	delete(annotations, dependsOnAnnotation)
-	if len(kept) > 0 {
-		annotations[dependsOnAnnotation] = strings.Join(kept, ",")
-	}
-	o.SetAnnotations(annotations)
-	return o
 }
 
 func orderFault(c *checker, fault error) {

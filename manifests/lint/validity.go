@@ -173,7 +173,7 @@ func payload(it *item) int {
 // jobs reports Jobs with a TTL. They cannot be verified after they are deleted.
 func jobs(c *checker) {
 	for _, it := range c.OfKind(index.Job) {
-		if _, ok := it.Annotations[hookAnnotation]; ok || it.IsHook() {
+		if _, ok := it.Annotations["argocd.argoproj.io/hook"]; ok || it.IsHook() {
 			continue
 		}
 		if nested.Field(it.Spec, "ttlSecondsAfterFinished") != nil {

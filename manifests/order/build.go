@@ -22,6 +22,9 @@ type Options struct {
 	// ExistingNamespace reports namespaces that exist on the target but are not in the
 	// repository. It does not need to include those of every new cluster. Optional.
 	ExistingNamespace func(name string) bool
+	// SkipReference reports entries of the depends-on annotation that the caller has dealt with. They cause
+	// neither an edge nor a fault. Optional.
+	SkipReference func(from manifests.ID, reference string) bool
 	// Units are the units in the Origin of the objects, with their dependencies. Objects of
 	// other units are ordered only by their own fields and waves.
 	Units []manifests.Unit
@@ -42,7 +45,7 @@ func Build(objects []manifests.Object, o Options) (*Graph, error) {
 	g := newDraft(s, o.Simulated)
 	hard(s, g)
 	declared := declare(s, g)
-	if faults := dependsOn(s, g); len(faults) > 0 {
+	if faults := dependsOn(s, g, o); len(faults) > 0 {
 		return nil, Faults(faults)
 	}
 	if cycles := g.cycles(); len(cycles) > 0 {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 const dependsOnAnnotation = "config.kubernetes.io/depends-on"
@@ -15,25 +16,34 @@ const maxReferences = 1000
 // dependsOn adds the dependencies from annotations. Each must be valid and refer to an object
 // of the set. If the dependency never becomes ready on a simulated cluster, it is dropped with
 // a warning.
-func dependsOn(s *set, g *draft) []error {
+func dependsOn(s *set, g *draft, o Options) []error {
 	var faults []error
 	for i, it := range s.Items {
-		value, ok := it.Annotations[dependsOnAnnotation]
-		if !ok {
-			continue
-		}
-		references := strings.Split(value, ",")
+		references := References(it)
 		if len(references) > maxReferences {
 			faults = append(faults, fmt.Errorf("%s: %s lists more than %d objects", it.Where(), dependsOnAnnotation, maxReferences))
 			continue
 		}
 		for _, r := range references {
-			if err := dependOn(s, g, i, strings.TrimSpace(r)); err != nil {
+			if o.SkipReference != nil && o.SkipReference(it.ID, r) {
+				continue
+			}
+			if err := dependOn(s, g, i, r); err != nil {
 				faults = append(faults, fmt.Errorf("%s: %s: %w", it.Where(), dependsOnAnnotation, err))
 			}
 		}
 	}
 	return faults
+}
+
+// References returns the entries of the depends-on annotation of an object, also the invalid ones.
+func References(it *index.Item) (references []string) {
+	if value, ok := it.Annotations[dependsOnAnnotation]; ok {
+		for r := range strings.SplitSeq(value, ",") {
+			references = append(references, strings.TrimSpace(r))
+		}
+	}
+	return references
 }
 
 func dependOn(s *set, g *draft, i int, reference string) error {
