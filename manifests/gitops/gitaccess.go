@@ -53,7 +53,7 @@ func requestedOf(q flux.GitRequest) string {
 // alternatives returns the references that a request may mean, in order.
 func alternatives(q flux.GitRequest) []source.Options {
 	switch word := q.Revision; {
-	case q.Commit != "" && q.Verify != nil && q.Verify.Tag:
+	case q.Commit != "" && q.Verify != nil && q.Verify.Mode != source.VerifyCommit:
 		// The signature of a tag covers the commit only if the tag is read.
 		return []source.Options{{Commit: q.Commit, Tag: q.Tag, SemVer: unless(q.Tag, q.SemVer)}}
 	case q.Commit != "":
@@ -202,20 +202,13 @@ func verification(v *flux.GitVerification) (*source.Verify, error) {
 	case len(v.Keys) == 0:
 		return nil, errors.New("it requires a signature, but the Secret for it has no key")
 	}
-	mode := source.VerifyCommit
-	switch {
-	case v.Commit && v.Tag:
-		mode = source.VerifyTagAndCommit
-	case v.Tag:
-		mode = source.VerifyTag
-	}
-	return source.VerifyFrom(mode, v.Keys), nil
+	return source.VerifyFrom(v.Mode, v.Keys), nil
 }
 
 // fingerprint identifies the credentials of a request without storing them.
 func fingerprint(q flux.GitRequest) string {
 	verify := cmp.Or(q.Verify, &flux.GitVerification{})
-	return sealOf(fmt.Sprint(verify.Commit, verify.Tag), q.Credentials, q.Proxy, verify.Keys)
+	return sealOf(string(verify.Mode), q.Credentials, q.Proxy, verify.Keys)
 }
 
 func sealOf(text string, all ...map[string][]byte) string {

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 func TestCredentialsBelongToAServer(t *testing.T) {
@@ -71,7 +72,7 @@ func TestSecretsForRepositories(t *testing.T) {
 			t.Errorf("%q is taken for a proxy", address)
 		}
 	}
-	if _, err := verification(&flux.GitVerification{Commit: true, Keys: map[string][]byte{}}); err == nil {
+	if _, err := verification(&flux.GitVerification{Mode: source.VerifyCommit, Keys: map[string][]byte{}}); err == nil {
 		t.Error("signatures are asked for without a key")
 	}
 	a := flux.GitRequest{Credentials: map[string][]byte{"username": []byte("ab"), "password": []byte("c")}}

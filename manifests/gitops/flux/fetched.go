@@ -71,11 +71,11 @@ func (r *reader) gitRequest(field string, id manifests.ID, spec gitSpec) (GitReq
 	v := &GitVerification{}
 	switch spec.Verify.Mode {
 	case "", "HEAD", "head":
-		v.Commit = true
+		v.Mode = source.VerifyCommit
 	case "Tag":
-		v.Tag = true
+		v.Mode = source.VerifyTag
 	case "TagAndHEAD":
-		v.Commit, v.Tag = true, true
+		v.Mode = source.VerifyTagAndCommit
 	default:
 		return request, r.faultf(field, "names %s, whose spec.verify.mode is %q; use HEAD, Tag or TagAndHEAD", id, spec.Verify.Mode)
 	}

@@ -107,8 +107,7 @@ type GitRequest struct {
 
 // GitVerification sets what must be signed and by which keys.
 type GitVerification struct {
-	// Commit and Tag select what must be signed.
-	Commit, Tag bool
+	Mode source.VerifyMode
 	// Keys are the data of a Secret with public keys.
 	Keys map[string][]byte
 }
