@@ -3,7 +3,6 @@ package source
 import (
 	"io/fs"
 	"path"
-	"time"
 
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/filemode"
@@ -48,15 +47,13 @@ func (t *tree) Open(name string) (fs.File, error) {
 			return nil, pathError("open", name, err)
 		}
 		readErr := pathError("read", name, errIsDir)
-		return filetree.OpenDirectory(t.info(n, name), t.dirEntries(name, nodes), readErr), nil
+		return filetree.OpenDirectory(t.info(n, name, 0), t.dirEntries(name, nodes), readErr), nil
 	}
 	content, err := t.content(name, n)
 	if err != nil {
 		return nil, err
 	}
-	info := t.info(n, name)
-	info.size = int64(len(content))
-	return filetree.OpenFile(info, content), nil
+	return filetree.OpenFile(t.info(n, name, int64(len(content))), content), nil
 }
 
 // ReadFile implements fs.ReadFileFS.
@@ -109,8 +106,8 @@ func (t *tree) stat(name string, follow bool) (fs.FileInfo, error) {
 	if err != nil {
 		return nil, err
 	}
-	info := t.info(n, name)
-	if err := info.measure(); err != nil {
+	info, err := t.measured(n, name)
+	if err != nil {
 		return nil, pathError("stat", name, err)
 	}
 	return info, nil
@@ -132,42 +129,30 @@ func (t *tree) ReadLink(name string) (string, error) {
 	return target, nil
 }
 
-func (t *tree) info(n node, name string) *fileInfo {
-	return &fileInfo{tree: t, node: n, name: path.Base(name)}
+func (t *tree) info(n node, name string, size int64) fs.FileInfo {
+	return filetree.Info(path.Base(name), size, n.fileMode(), t.time)
+}
+
+// measured describes a node with its size, which has to be read.
+func (t *tree) measured(n node, name string) (_ fs.FileInfo, err error) {
+	var size int64
+	if !n.isDir() && !n.isSubmodule() {
+		size, err = t.store.sizeOf(n.hash)
+	}
+	return t.info(n, name, size), err
 }
 
 func (t *tree) dirEntries(dir string, nodes []node) []fs.DirEntry {
 	entries := make([]fs.DirEntry, len(nodes))
 	for i, n := range nodes {
-		entries[i] = dirEntry{&fileInfo{tree: t, node: n, name: n.name}, dir}
+		entries[i] = dirEntry{fs.FileInfoToDirEntry(t.info(n, n.name, 0)), t, n, dir}
 	}
 	return entries
 }
 
-// fileInfo describes a node. The size is read only when it is needed.
-type fileInfo struct {
-	tree *tree
-	node node
-	name string
-	size int64
-}
-
-func (i *fileInfo) measure() (err error) {
-	if !i.node.isDir() && !i.node.isSubmodule() {
-		i.size, err = i.tree.store.sizeOf(i.node.hash)
-	}
-	return err
-}
-
-func (i *fileInfo) Name() string       { return i.name }
-func (i *fileInfo) Size() int64        { return i.size }
-func (i *fileInfo) ModTime() time.Time { return i.tree.time }
-func (i *fileInfo) IsDir() bool        { return i.node.isDir() }
-func (i *fileInfo) Sys() any           { return nil }
-
-// Mode returns ModeIrregular for submodules, because they exist but cannot be read.
-func (i *fileInfo) Mode() fs.FileMode {
-	switch i.node.mode {
+// fileMode returns ModeIrregular for submodules, because they exist but cannot be read.
+func (n node) fileMode() fs.FileMode {
+	switch n.mode {
 	case filemode.Dir:
 		return fs.ModeDir | 0o555
 	case filemode.Symlink:
@@ -180,16 +165,15 @@ func (i *fileInfo) Mode() fs.FileMode {
 	return 0o444
 }
 
+// dirEntry reads the size only when it is needed.
 type dirEntry struct {
-	*fileInfo
-	dir string
+	fs.DirEntry
+	tree *tree
+	node node
+	dir  string
 }
 
-func (d dirEntry) Type() fs.FileMode { return d.Mode().Type() }
-func (d dirEntry) String() string    { return fs.FormatDirEntry(d) }
-
 func (d dirEntry) Info() (fs.FileInfo, error) {
-	info := *d.fileInfo
-	info.tree.reads.note(path.Join(d.dir, info.name), "stat", false)
-	return &info, info.measure()
+	d.tree.reads.note(path.Join(d.dir, d.node.name), "stat", false)
+	return d.tree.measured(d.node, d.node.name)
 }

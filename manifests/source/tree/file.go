@@ -4,53 +4,51 @@ import (
 	"bytes"
 	"io"
 	"io/fs"
+	"path"
 	"time"
 )
 
 func (f file) stat(as string) (fs.FileInfo, error) {
 	if f.from == nil {
-		return info{name: as, size: int64(len(f.content))}, nil
+		return Info(as, int64(len(f.content)), 0o444, time.Time{}), nil
 	}
 	i, err := fs.Stat(f.from, f.name)
 	if err != nil {
 		return nil, err
 	}
-	return renamed{i, as}, nil
+	return Info(as, i.Size(), i.Mode(), i.ModTime()), nil
 }
 
 func (f file) open(as string) (fs.File, error) {
 	if f.from != nil {
 		return f.from.Open(f.name)
 	}
-	return OpenFile(info{name: as, size: int64(len(f.content))}, f.content), nil
+	i, err := f.stat(as)
+	return OpenFile(i, f.content), err
 }
 
-// info describes a file or directory that exists only in this tree.
+// Info describes a file or a directory that is not on a disk.
+func Info(name string, size int64, mode fs.FileMode, changed time.Time) fs.FileInfo {
+	return info{name, size, mode, changed}
+}
+
+func directoryInfo(name string) fs.FileInfo {
+	return info{name: path.Base(name), mode: fs.ModeDir | 0o555}
+}
+
 type info struct {
-	name string
-	size int64
-	dir  bool
+	name    string
+	size    int64
+	mode    fs.FileMode
+	changed time.Time
 }
 
-func (i info) Name() string     { return i.name }
-func (i info) Size() int64      { return i.size }
-func (info) ModTime() time.Time { return time.Time{} }
-func (i info) IsDir() bool      { return i.dir }
-func (info) Sys() any           { return nil }
-
-func (i info) Mode() fs.FileMode {
-	if i.dir {
-		return fs.ModeDir | 0o555
-	}
-	return 0o444
-}
-
-type renamed struct {
-	fs.FileInfo
-	name string
-}
-
-func (r renamed) Name() string { return r.name }
+func (i info) Name() string       { return i.name }
+func (i info) Size() int64        { return i.size }
+func (i info) Mode() fs.FileMode  { return i.mode }
+func (i info) ModTime() time.Time { return i.changed }
+func (i info) IsDir() bool        { return i.mode.IsDir() }
+func (info) Sys() any             { return nil }
 
 // OpenFile returns an open file with the given content.
 func OpenFile(info fs.FileInfo, content []byte) fs.File {

@@ -95,8 +95,8 @@ func (t *Tree) Open(name string) (fs.File, error) {
 	}
 	if t.dirs[name] != nil {
 		entries, err := t.ReadDir(name)
-		dir := info{name: path.Base(name), dir: true}
-		return OpenDirectory(dir, entries, &fs.PathError{Op: "read", Path: dir.name, Err: fs.ErrInvalid}), err
+		dir := directoryInfo(name)
+		return OpenDirectory(dir, entries, &fs.PathError{Op: "read", Path: dir.Name(), Err: fs.ErrInvalid}), err
 	}
 	if t.base != nil {
 		return t.base.Open(name)
@@ -164,7 +164,7 @@ func (t *Tree) stat(op, name string, below func(fs.FS, string) (fs.FileInfo, err
 		return f.stat(path.Base(name))
 	}
 	if t.dirs[name] != nil {
-		return info{name: path.Base(name), dir: true}, nil
+		return directoryInfo(name), nil
 	}
 	if t.base != nil {
 		return below(t.base, name)
