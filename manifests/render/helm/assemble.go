@@ -147,12 +147,7 @@ func (j *job) own(o manifests.Object) {
 // namespaces sets the release namespace on namespaced objects without one and removes it from
 // cluster-scoped objects, as Helm does when it installs.
 func (j *job) namespaces(objects, definitions []manifests.Object) []string {
-	scopes := map[schema.GroupKind]bool{}
-	for _, o := range slices.Concat(definitions, objects) {
-		if d, ok := definitionOf(o); ok {
-			scopes[d.kind] = d.namespaced
-		}
-	}
+	scopes := render.DefinedScopes(slices.Concat(definitions, objects))
 	into := cmp.Or(j.Into, j.Namespace)
 	if j.Unplaced {
 		into = ""

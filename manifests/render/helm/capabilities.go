@@ -76,14 +76,14 @@ func appendVersions(all []string, gk schema.GroupKind, version string) []string 
 func APIVersionsOf(objects []manifests.Object) []string {
 	var all []string
 	for _, o := range objects {
-		d, ok := definitionOf(o)
-		if !ok {
+		defined := manifests.DefinedKind(o.Object)
+		if o.GroupKind() != objectindex.CRD || defined.Kind == "" {
 			continue
 		}
 		for _, m := range nested.Maps(o.Object, "spec", "versions") {
 			name, _ := m["name"].(string)
 			if served, isBool := m["served"].(bool); name != "" && (served || !isBool) {
-				all = appendVersions(all, d.kind, name)
+				all = appendVersions(all, defined, name)
 			}
 		}
 	}
@@ -139,18 +139,4 @@ func (c *Chart) versionsNamed() map[string]map[string]bool {
 		}
 	}
 	return found
-}
-
-// definition is the kind that a CustomResourceDefinition defines.
-type definition struct {
-	kind       schema.GroupKind
-	namespaced bool
-}
-
-func definitionOf(o manifests.Object) (definition, bool) {
-	if o.GroupKind() != objectindex.CRD {
-		return definition{}, false
-	}
-	gk := manifests.DefinedKind(o.Object)
-	return definition{gk, nested.String(o.Object, "spec", "scope") != "Cluster"}, gk.Kind != ""
 }
