@@ -278,7 +278,7 @@ func (t *Trial) warn(warnings []string) {
 func forDrill(options gitops.Options, now checked) gitops.Options {
 	for _, need := range now.Report.Needs {
 		if need.Object.Kind == "Secret" {
-			options.BootstrapSecrets = withSecret(options.BootstrapSecrets, need.Object)
+			options.BootstrapSecrets = gitops.WithSecrets(options.BootstrapSecrets, need.Object)
 		}
 	}
 	exists := map[string]bool{"": true}
@@ -293,7 +293,7 @@ func forDrill(options gitops.Options, now checked) gitops.Options {
 	for _, o := range now.Objects {
 		if ns := o.GetNamespace(); !exists[ns] && !builtin.Namespace(ns) && !isDefinition(o.GroupKind()) {
 			exists[ns] = true
-			options.BootstrapSecrets = withSecret(options.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: ns, Name: "refloat-try"})
+			options.BootstrapSecrets = gitops.WithSecrets(options.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: ns, Name: "refloat-try"})
 		}
 	}
 	return options

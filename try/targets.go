@@ -140,7 +140,7 @@ func (t *Trial) assume() {
 	t.Linter.Assume, t.Linter.Ignore, t.Options.DetectOpenShift = &a.Assumptions, t.config.Ignore, true
 	for _, s := range a.Secrets {
 		namespace, name, _ := strings.Cut(s, "/")
-		t.Options.BootstrapSecrets = withSecret(t.Options.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: namespace, Name: name})
+		t.Options.BootstrapSecrets = gitops.WithSecrets(t.Options.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: namespace, Name: name})
 	}
 	for _, k := range a.Kinds {
 		if t.Options.KnownKinds == nil {
@@ -149,14 +149,6 @@ func (t *Trial) assume() {
 		t.Options.KnownKinds[schema.GroupKind{Group: k.Group, Kind: k.Kind}] = !k.ClusterScoped
 	}
 	t.Options.KnownKinds = openshift.Complete(t.Options.KnownKinds)
-}
-
-// withSecret adds a bootstrap Secret without content, unless the list has it.
-func withSecret(list []gitops.BootstrapSecret, id manifests.ID) []gitops.BootstrapSecret {
-	if slices.Contains(gitops.IDs(list), id) {
-		return list
-	}
-	return append(slices.Clip(list), gitops.BootstrapSecret{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name})
 }
 
 // options returns the options for rendering a target.

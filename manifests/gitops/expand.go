@@ -122,6 +122,16 @@ func IDs(secrets []BootstrapSecret) (ids []manifests.ID) {
 	return ids
 }
 
+// WithSecrets adds the bootstrap Secrets of which only the name is known, unless the list has them.
+func WithSecrets(list []BootstrapSecret, ids ...manifests.ID) []BootstrapSecret {
+	for _, id := range ids {
+		if !slices.Contains(IDs(list), id) {
+			list = append(slices.Clip(list), BootstrapSecret{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name})
+		}
+	}
+	return list
+}
+
 // Bounds limit an expansion. Zero values mean the defaults.
 type Bounds struct {
 	// Depth limits how deep definitions may render other definitions. Default 10.

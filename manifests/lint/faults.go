@@ -68,6 +68,9 @@ type Closed struct{}
 
 var _ render.Decrypter = Closed{}
 
+// Decrypter implements flux.Decryption.
+func (c Closed) Decrypter(string, map[string][]byte) (render.Decrypter, error) { return c, nil }
+
 // Object changes nothing. It omits an object if its kind is encrypted.
 func (Closed) Object(u *unstructured.Unstructured) (bool, error) {
 	if strings.HasPrefix(u.GetKind(), render.Ciphertext) || strings.HasPrefix(u.GetAPIVersion(), render.Ciphertext) {

@@ -17,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/try/linter"
@@ -58,16 +57,12 @@ func (f *imageFlags) show(ctx context.Context, env cli.Env, o *planOptions, rend
 func unchecked(s images.Status) bool { return s.Unknown() || s == images.Offline }
 
 // lenient skips the sources that cannot be read. Without a bootstrap file there are no keys, so
-// it also leaves encrypted objects closed, as lint does. secrets are all bootstrap Secrets.
+// it also leaves encrypted objects closed, as lint does. secrets are those of the plan.
 func lenient(o gitops.Options, secrets []manifests.ID) gitops.Options {
+	if len(o.BootstrapSecrets) == 0 {
+		return withoutKeys(o, secrets)
+	}
 	o.Mode = gitops.Partial
-	if len(o.BootstrapSecrets) > 0 {
-		return o
-	}
-	o.Decrypt, o.Decryption, o.Mode = lint.Closed{}, closed{}, gitops.Lint
-	for _, id := range secrets {
-		o.BootstrapSecrets = append(o.BootstrapSecrets, gitops.BootstrapSecret{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name})
-	}
 	return o
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests"
@@ -20,7 +21,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/lint/sarif"
 	"github.com/refloat-dev/refloat/manifests/lint/text"
-	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/linter"
@@ -163,42 +163,19 @@ func (o *lintOptions) secretIDs() (secrets []manifests.ID) {
 // expandOptions includes everything and decrypts nothing. Sources that cannot be expanded are
 // skipped and reported.
 func (o *lintOptions) expandOptions() (gitops.Options, error) {
-	for _, k := range o.spec.KnownKinds {
-		text := k.Group + "/" + k.Kind
-		if k.ClusterScoped {
-			text += ":cluster"
-		}
-		o.state.kinds = append(o.state.kinds, text)
-	}
-	options, err := o.state.options()
-	options.AllowRemoteBases, options.Decrypt, options.Decryption = o.remote, lint.Closed{}, closed{}
-	options.Mode, options.Screen = gitops.Lint, &gitops.Screen{}
-	for _, m := range o.spec.DependencyMirrors {
-		if m.SecretRef == nil { // lint cannot read a Secret
-			options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
-		}
-	}
-	if options.Remotes != nil {
-		options.Remotes.Own.URL = o.git
-	}
-	for _, id := range append(o.secretIDs(), o.plannedSecrets()...) {
-		if !slices.Contains(gitops.IDs(options.BootstrapSecrets), id) {
-			options.BootstrapSecrets = append(options.BootstrapSecrets, gitops.BootstrapSecret{
-				Kind:      id.Kind,
-				Namespace: id.Namespace,
-				Name:      id.Name,
-			})
-		}
-	}
-	return options, err
+	// Lint cannot read a Secret, so it uses neither the access of the plan nor a mirror that needs one.
+	o.state.own = source.Options{URL: o.git}
+	needsSecret := func(m v1beta1.Mirror) bool { return m.SecretRef != nil }
+	options, err := o.options(slices.DeleteFunc(slices.Clone(o.spec.DependencyMirrors), needsSecret))
+	options.Screen = &gitops.Screen{}
+	return withoutKeys(options, append(o.secretIDs(), o.plannedSecrets()...)), err
 }
 
-// closed is a Decryption without keys.
-type closed struct{}
-
-// Decrypter implements flux.Decryption.
-func (closed) Decrypter(string, map[string][]byte) (render.Decrypter, error) {
-	return lint.Closed{}, nil
+// withoutKeys leaves encrypted objects closed, and adds bootstrap Secrets of which only the name is known.
+func withoutKeys(o gitops.Options, secrets []manifests.ID) gitops.Options {
+	o.Mode, o.Decrypt, o.Decryption = gitops.Lint, lint.Closed{}, lint.Closed{}
+	o.BootstrapSecrets = gitops.WithSecrets(o.BootstrapSecrets, secrets...)
+	return o
 }
 
 // lintView is the JSON output of lint.

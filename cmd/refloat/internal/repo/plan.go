@@ -23,7 +23,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/order/text"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -44,8 +43,6 @@ type repositoryFlags struct {
 	plan *v1beta1.RecoveryPlan
 	// spec is that of the plan; empty with --git.
 	spec v1beta1.RecoveryPlanSpec
-	// own are the options of the repository, for definitions that use another revision of it.
-	own source.Options
 }
 
 func (o *repositoryFlags) addRepository(flags *pflag.FlagSet) {
@@ -131,7 +128,7 @@ func (o *planOptions) checkArgs(_ *cobra.Command, args []string) error {
 // open fetches the repository.
 func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) (*source.Snapshot, []string, error) {
 	if o.git != "" {
-		o.own.URL = o.git
+		o.state.own.URL = o.git
 		snapshot, err := openRepository(ctx, o.git, o.ref)
 		return snapshot, o.paths, err
 	}
@@ -149,8 +146,8 @@ func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) 
 		return nil, nil, cli.UsageError("plan %s needs Secret %s to read its repository, and the Secret stays in the cluster. "+
 			"Clone the repository and use --git DIR", plan.Name, secret)
 	}
-	o.own = engine.SourceOptions(src, engine.Access{})
-	snapshot, err := source.Fetch(ctx, o.own)
+	o.state.own = engine.SourceOptions(src, engine.Access{})
+	snapshot, err := source.Fetch(ctx, o.state.own)
 	if err == nil && src.Verify != nil {
 		snapshot.Warnings = append(snapshot.Warnings,
 			fmt.Sprintf("signatures are not checked, because the keys are in Secret %s of the cluster", src.Verify.SecretRef.Name))
@@ -269,8 +266,12 @@ func (o *planOptions) showOrder(env cli.Env, snapshot *source.Snapshot, rendered
 	hasBootstrapSecret := func(namespace string) bool {
 		return slices.ContainsFunc(o.existing(options), func(id manifests.ID) bool { return id.Namespace == namespace })
 	}
+	knownKind := func(gvk schema.GroupVersionKind) (namespaced, known bool) {
+		namespaced, known = options.KnownKinds[gvk.GroupKind()]
+		return namespaced, known
+	}
 	graph, err := order.Build(rendered.Objects, order.Options{
-		Units: rendered.Units, ExistingNamespace: hasBootstrapSecret, KnownKind: o.state.knownKind,
+		Units: rendered.Units, ExistingNamespace: hasBootstrapSecret, KnownKind: knownKind,
 		Release: cmp.Or(o.state.version, template.KubernetesVersion(cluster)),
 	})
 	if err == nil {
@@ -314,25 +315,11 @@ func withSkipped(err error, rendered *gitops.Result, offline bool) error {
 	return fmt.Errorf("%w\n%s", err, hint)
 }
 
-// expandOptions returns the options from the flags and from the plan.
-func (o *planOptions) expandOptions() (gitops.Options, error) {
+// options returns what lint, plan and render have in common. mirrors are those of the plan that the command can use.
+func (o *repositoryFlags) options(mirrors []v1beta1.Mirror) (gitops.Options, error) {
 	options, err := o.state.options()
-	if err != nil {
-		return options, err
-	}
 	options.AllowRemoteBases = o.remote
-	for _, k := range o.spec.KnownKinds {
-		o.state.known[schema.GroupKind{Group: k.Group, Kind: k.Kind}] = !k.ClusterScoped
-	}
-	o.state.known = openshift.Complete(o.state.known)
-	options.KnownKinds, options.DetectOpenShift = o.state.known, o.git != ""
-	if options.Remotes != nil {
-		options.Remotes.Own = o.own
-	}
-	if o.lenient {
-		options = lenient(options, o.existing(options))
-	}
-	for _, m := range o.spec.DependencyMirrors {
+	for _, m := range mirrors {
 		options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
 	}
 	return options, err

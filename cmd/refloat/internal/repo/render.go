@@ -82,9 +82,13 @@ type preview struct {
 
 // render renders the manifests and prints the warnings.
 func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *source.Snapshot, paths []string) (*preview, error) {
-	options, err := o.expandOptions()
+	options, err := o.options(o.spec.DependencyMirrors)
 	if err != nil {
 		return nil, err
+	}
+	options.DetectOpenShift = o.plan == nil
+	if o.lenient {
+		options = lenient(options, o.plannedSecrets())
 	}
 	env.Warn(snapshot.Warnings) // print warnings before errors, because they can explain them
 	cluster, err := o.cluster(ctx, env, snapshot, options)
@@ -93,12 +97,13 @@ func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *source.
 	}
 	options.Helm.KubeVersion = cmp.Or(o.state.version, template.KubernetesVersion(cluster.Objects), options.Helm.KubeVersion)
 	options.Unapplied = o.unapplied
-	o.state.forPaths(&options, paths)
-	rendered, err := gitops.Expand(ctx, snapshot, paths, options)
+	rendered, err := o.state.expand(ctx, snapshot, paths, options)
 	if err != nil {
-		return nil, cli.BadInput(withFlag(err))
+		return nil, err
 	}
-	o.state.detected(rendered)
+	if rendered.Detected != nil {
+		options.KnownKinds = rendered.Detected
+	}
 	changes, err := o.drilled(env, rendered, cluster, options)
 	if err != nil {
 		return nil, err

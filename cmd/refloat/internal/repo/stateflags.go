@@ -1,12 +1,10 @@
 package repo
 
 import (
-	"bufio"
-	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -19,14 +17,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilversion "k8s.io/apimachinery/pkg/util/version"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/internal/yamldoc"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -37,11 +36,12 @@ type stateFlags struct {
 	offline        bool
 	version        string
 	kinds          []string
-	known          map[schema.GroupKind]bool
 	namespace      string
 	clusters       []string
 	// planned is what a run takes from the plan; empty without one.
 	planned engine.RenderRequest
+	// own are the options of the repository, for definitions that use another revision of it.
+	own source.Options
 }
 
 // addOutsideGit adds the flags for what a new cluster has without Git.
@@ -76,17 +76,20 @@ func (o *stateFlags) forPaths(options *gitops.Options, paths []string) {
 	}
 }
 
-// detected takes over the kinds that an expansion has detected. It accepts nil.
-func (o *stateFlags) detected(expanded *gitops.Result) {
-	if expanded != nil && expanded.Detected != nil {
-		o.known = expanded.Detected
+// expand renders the paths of a repository.
+func (o *stateFlags) expand(ctx context.Context, snap *source.Snapshot, paths []string, options gitops.Options) (*gitops.Result, error) {
+	o.forPaths(&options, paths)
+	rendered, err := gitops.Expand(ctx, snap, paths, options)
+	if err != nil {
+		return nil, cli.BadInput(withFlag(err))
 	}
+	return rendered, nil
 }
 
 // minorVersion matches a version without its patch number.
 var minorVersion = regexp.MustCompile(`^v?\d+\.\d+$`)
 
-// options returns the options for the expansion.
+// options returns the options for the expansion, from the flags and from the plan.
 func (o *stateFlags) options() (gitops.Options, error) {
 	if minorVersion.MatchString(o.version) {
 		o.version = "v" + strings.TrimPrefix(o.version, "v") + ".0"
@@ -98,16 +101,16 @@ func (o *stateFlags) options() (gitops.Options, error) {
 	if _, err := utilversion.ParseSemantic(o.version); o.version != "" && err != nil {
 		return out, cli.UsageError("--kubernetes-version %q: write it as 1.36 or v1.36.3", o.version)
 	}
-	o.known = map[schema.GroupKind]bool{}
+	known := map[schema.GroupKind]bool{}
 	for _, text := range o.kinds {
 		gk, namespaced, err := parseKind(text)
 		if err != nil {
 			return out, err
 		}
-		o.known[gk] = namespaced
+		known[gk] = namespaced
 	}
-	o.known = openshift.Complete(o.known)
-	out.KnownKinds = o.known
+	maps.Copy(known, o.planned.KnownKinds)
+	out.KnownKinds = openshift.Complete(known)
 	var err error
 	if out.ArgoCD, err = o.argoOptions(); err != nil {
 		return out, err
@@ -133,7 +136,7 @@ func (o *stateFlags) options() (gitops.Options, error) {
 	if o.offline {
 		return out, nil
 	}
-	out.Remotes = &gitops.RemoteOptions{}
+	out.Remotes = &gitops.RemoteOptions{Own: o.own}
 	if dir, err := os.UserCacheDir(); err == nil { // CI jobs often have no HOME, and need no cache
 		out.Helm.CacheDir, out.Remotes.CacheDir = filepath.Join(dir, "refloat", "charts"), filepath.Join(dir, "refloat", "repositories")
 	}
@@ -181,12 +184,6 @@ func parseKind(text string) (gk schema.GroupKind, namespaced bool, err error) {
 	return schema.GroupKind{Group: group, Kind: kind}, !clusterScoped, nil
 }
 
-// knownKind reports whether a kind is known, and whether it is namespaced.
-func (o *stateFlags) knownKind(gvk schema.GroupVersionKind) (namespaced, known bool) {
-	namespaced, known = o.known[gvk.GroupKind()]
-	return namespaced, known
-}
-
 // readBootstrapSecrets reads a file of Secrets and ConfigMaps. Errors quote nothing from it,
 // because that could be a secret.
 func readBootstrapSecrets(file string) ([]gitops.BootstrapSecret, error) {
@@ -195,24 +192,17 @@ func readBootstrapSecrets(file string) ([]gitops.BootstrapSecret, error) {
 		return nil, err
 	}
 	var secrets []gitops.BootstrapSecret
-	documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text)))
-	for n := 1; ; n++ {
-		document, err := documents.Read()
-		if errors.Is(err, io.EOF) {
-			return secrets, nil
-		}
-		if err != nil {
-			return nil, fmt.Errorf("document %d is not valid", n)
-		}
-		if len(bytes.TrimSpace(document)) == 0 {
-			continue
-		}
-		secret, err := parseBootstrapSecret(document)
-		if err != nil {
-			return nil, fmt.Errorf("document %d %w", n, err)
-		}
+	var invalid error
+	n, err := yamldoc.Each(text, func(document []byte) error {
+		var secret gitops.BootstrapSecret
+		secret, invalid = parseBootstrapSecret(document)
 		secrets = append(secrets, secret)
+		return invalid
+	})
+	if err != nil {
+		return nil, fmt.Errorf("document %d %w", n, cmp.Or(invalid, errors.New("is not valid")))
 	}
+	return secrets, nil
 }
 
 func parseBootstrapSecret(document []byte) (gitops.BootstrapSecret, error) {

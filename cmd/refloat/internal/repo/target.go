@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
-	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -33,7 +32,7 @@ func (o *Target) AddFlags(flags *pflag.FlagSet) {
 
 // Render renders the repository for a cluster with a version of Kubernetes.
 func (o *Target) Render(ctx context.Context, env cli.Env, version string) (*engine.Rendered, error) {
-	o.state.version = version
+	o.state.version, o.state.own.URL = version, o.Git
 	snapshot, err := openRepository(ctx, o.Git, o.ref)
 	if err != nil {
 		return nil, err
@@ -42,11 +41,9 @@ func (o *Target) Render(ctx context.Context, env cli.Env, version string) (*engi
 	if err != nil {
 		return nil, err
 	}
-	options.Remotes.Own.URL = o.Git
-	o.state.forPaths(&options, o.Paths)
-	rendered, err := gitops.Expand(ctx, snapshot, o.Paths, options)
+	rendered, err := o.state.expand(ctx, snapshot, o.Paths, options)
 	if err != nil {
-		return nil, cli.BadInput(withFlag(err))
+		return nil, err
 	}
 	if len(rendered.Objects) == 0 {
 		return nil, cli.UsageError("no Kubernetes objects found in %s", strings.Join(o.Paths, ", "))
