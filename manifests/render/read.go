@@ -254,3 +254,15 @@ func textOf(file string, data []byte) ([]byte, error) {
 func lineAt(data []byte, offset int) int {
 	return 1 + bytes.Count(data[:min(offset, len(data))], []byte("\n"))
 }
+
+// ReadFile reads a file of a repository that is not a manifest. It checks the size first, so that it never reads a huge file.
+func ReadFile(files fs.FS, name string, limit int64) ([]byte, error) {
+	if info, err := fs.Stat(files, name); err == nil && info.Size() > limit {
+		return nil, fmt.Errorf("%s is larger than %d bytes", name, limit)
+	}
+	data, err := fs.ReadFile(files, name)
+	if err != nil {
+		return nil, fmt.Errorf("%s cannot be read: %w", name, PathCause(err))
+	}
+	return data, nil
+}

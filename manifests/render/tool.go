@@ -91,14 +91,17 @@ func Files(ctx context.Context, t Target, files []string, o Options) (*Result, e
 	return &Result{Objects: objects, Warnings: r.warnings.sorted()}, nil
 }
 
-func (r *renderer) hasKustomization(dir string) bool {
+func (r *renderer) hasKustomization(dir string) bool { return KustomizationIn(r.files, dir) != "" }
+
+// KustomizationIn returns the path of the kustomization file of a directory; "" if it has none.
+func KustomizationIn(files fs.FS, dir string) string {
 	for _, name := range KustomizationNames {
 		file := path.Join(dir, name)
-		if info, err := fs.Stat(r.files, file); err == nil && !info.IsDir() {
-			return true
+		if info, err := fs.Stat(files, file); err == nil && !info.IsDir() {
+			return file
 		}
 	}
-	return false
+	return ""
 }
 
 // generate returns a kustomization for a directory that has none; nil if there are no files to

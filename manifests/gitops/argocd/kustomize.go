@@ -21,16 +21,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
-// kustomization returns the name of the directory's kustomization file; "" if there is none.
-func (j *sourceJob) kustomization() string {
-	for _, name := range render.KustomizationNames {
-		if j.exists(name) {
-			return name
-		}
-	}
-	return ""
-}
-
 // kustomize builds the directory with the changes that the definition makes to its kustomization.
 func (j *sourceJob) kustomize(ctx context.Context) (Rendered, error) {
 	o := cmp.Or(j.source.Kustomize, &kustomizeOptions{})
@@ -38,20 +28,20 @@ func (j *sourceJob) kustomize(ctx context.Context) (Rendered, error) {
 		Tree: j.tree, Path: j.dir, KubeVersion: plainVersion(o.KubeVersion), APIVersions: o.APIVersions,
 		EnableHelm: j.settings.EnableHelm,
 	}
-	name := j.kustomization()
-	if name == "" {
+	file := render.KustomizationIn(j.tree.FS, j.dir)
+	if file == "" {
 		return Rendered{}, fmt.Errorf("directory %s has no kustomization.yaml: add one, or remove kustomize from the source", j.dir)
 	}
 	if o.Version != "" {
 		j.warn("asks for kustomize version %q, but Refloat uses its built-in version", cut(o.Version))
 	}
 	edit := &kustomizeEdit{job: j, options: o}
-	changed, err := edit.run(path.Join(j.dir, name))
+	changed, err := edit.run(file)
 	if err != nil {
 		return Rendered{}, err
 	}
 	if changed != nil {
-		request.Overlay = map[string][]byte{path.Join(j.dir, name): changed}
+		request.Overlay = map[string][]byte{file: changed}
 	}
 	return j.renderer.Kustomize(ctx, request)
 }
@@ -272,8 +262,7 @@ func (e *kustomizeEdit) components() error {
 		if err != nil {
 			return err
 		}
-		has := func(name string) bool { return e.job.exists(path.Join(c, name)) }
-		if e.options.IgnoreMissingComponents && !slices.ContainsFunc(render.KustomizationNames, has) {
+		if e.options.IgnoreMissingComponents && render.KustomizationIn(e.job.tree.FS, path.Join(e.job.dir, c)) == "" {
 			continue
 		}
 		for _, name := range e.matching(c, dir) {

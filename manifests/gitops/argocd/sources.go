@@ -307,16 +307,5 @@ func patched(s source, patch map[string]any) (merged source, err error) {
 
 // readFile reads a file of a repository and limits its size.
 func readFile(files fs.FS, name string) ([]byte, error) {
-	info, err := fs.Stat(files, name)
-	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", name, render.PathCause(err))
-	}
-	if info.Size() > maxFileBytes {
-		return nil, fmt.Errorf("%s is larger than %d bytes", name, maxFileBytes)
-	}
-	data, err := fs.ReadFile(files, name)
-	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", name, render.PathCause(err))
-	}
-	return data, nil
+	return render.ReadFile(files, name, maxFileBytes)
 }

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
@@ -139,10 +140,7 @@ func (c copying) place(into *tree.Tree, files fs.FS, from, to string, skip func(
 }
 
 func valuesIn(files fs.FS, name string) (map[string]any, error) {
-	if info, err := fs.Stat(files, name); err == nil && info.Size() > maxValuesBytes {
-		return nil, fmt.Errorf("%s is larger than %d bytes", name, maxValuesBytes)
-	}
-	text, err := fs.ReadFile(files, name)
+	text, err := render.ReadFile(files, name, maxValuesBytes)
 	if err != nil {
 		return nil, err
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/fluxcd/pkg/sourceignore/gitignore"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
@@ -39,7 +40,7 @@ func filtered(files fs.FS, ignore *string, sparse []string) (*tree.Tree, error) 
 		if d.Name() != sourceignore.IgnoreFile {
 			return nil
 		}
-		text, err := readSmall(files, name)
+		text, err := render.ReadFile(files, name, maxIgnoreFile)
 		if err == nil {
 			patterns = append(patterns, sourceignore.ReadPatterns(bytes.NewReader(text), domain(path.Dir(name)))...)
 		}
@@ -77,7 +78,7 @@ func Ignored(files fs.FS) func(name string, isDir bool) bool {
 		if dir != "." {
 			all = patterns(path.Dir(dir))
 		}
-		if text, err := readSmall(files, path.Join(dir, sourceignore.IgnoreFile)); err == nil {
+		if text, err := render.ReadFile(files, path.Join(dir, sourceignore.IgnoreFile), maxIgnoreFile); err == nil {
 			all = slices.Concat(all, sourceignore.ReadPatterns(bytes.NewReader(text), domain(dir)))
 		}
 		known[dir] = all
@@ -103,17 +104,6 @@ func domain(dir string) []string {
 		return nil
 	}
 	return strings.Split(dir, "/")
-}
-
-func readSmall(files fs.FS, name string) ([]byte, error) {
-	info, err := fs.Stat(files, name)
-	if err != nil {
-		return nil, err
-	}
-	if info.Size() > maxIgnoreFile {
-		return nil, fmt.Errorf("%s is larger than %d bytes", name, maxIgnoreFile)
-	}
-	return fs.ReadFile(files, name)
 }
 
 // within reports whether a file belongs to the sparse checkout. Without a sparse checkout all files
