@@ -144,7 +144,7 @@ func (r *remotes) isOwn(address string) bool {
 	for _, m := range own.Mirrors {
 		urls = append(urls, m.URL)
 	}
-	return slices.ContainsFunc(urls, func(u string) bool { return flux.CanonicalURL(u) == flux.CanonicalURL(address) })
+	return flux.Repository{URLs: urls}.Has(address)
 }
 
 // mirrorOf returns the mirror for an address and the address in the mirror. It ignores mirrors in

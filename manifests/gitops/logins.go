@@ -75,7 +75,7 @@ func (f loginFinder) worthTrying(l Login, fetched []SourcePin) bool {
 	if !reachableFromOutside(hostOf(l.URL)) {
 		return false
 	}
-	if f.argo.renderer.knows(flux.CanonicalURL(l.URL)) { // it was read with the credentials of the plan
+	if f.argo.renderer.repository().Has(l.URL) { // it was read with the credentials of the plan
 		return true
 	}
 	read := slices.ContainsFunc(fetched, func(p SourcePin) bool { return p.URL == flux.Redacted(l.URL) })

@@ -23,19 +23,17 @@ const secretType = "argocd.argoproj.io/secret-type"
 
 // own reports whether the address belongs to the repository that is being rendered.
 func (r *argoRenderer) own(url string) bool {
-	url = flux.CanonicalURL(url)
-	return r.tool.adopted[url] != "" || r.knows(url)
+	return r.tool.adopted[flux.CanonicalURL(url)] != "" || r.repository().Has(url)
 }
 
-// knows reports whether a canonical address is one of the known addresses of the repository.
-func (r *argoRenderer) knows(canonical string) bool {
-	mine := append([]string{r.tool.snapshot.URL}, r.options.Repository.URLs...)
-	return slices.ContainsFunc(mine, func(m string) bool { return m != "" && flux.CanonicalURL(m) == canonical })
+// repository returns the known addresses of the repository that is being rendered.
+func (r *argoRenderer) repository() flux.Repository {
+	return r.options.Repository.With(r.tool.snapshot.URL)
 }
 
 // hasAddress reports whether an address of the repository on a server is known.
 func (r *argoRenderer) hasAddress() bool {
-	return slices.ContainsFunc(append([]string{r.tool.snapshot.URL}, r.options.Repository.URLs...), func(address string) bool {
+	return slices.ContainsFunc(r.repository().URLs, func(address string) bool {
 		return strings.Contains(address, ":") && !strings.HasPrefix(address, "file://") && !filepath.IsAbs(address)
 	})
 }
@@ -57,7 +55,7 @@ func (t *argoTool) adopt(s *state) {
 		return
 	}
 	for canonical, n := range named {
-		if !t.renderer.knows(canonical) && !t.renderer.atHand(n.url) && t.holdsAll(n.paths) {
+		if !t.renderer.repository().Has(n.url) && !t.renderer.atHand(n.url) && t.holdsAll(n.paths) {
 			t.adopted[canonical] = n.url
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -76,6 +77,11 @@ func (r Repository) With(url string) Repository {
 		r.URLs = append([]string{url}, r.URLs...)
 	}
 	return r
+}
+
+// Has reports whether an address is one of those of the repository, in any spelling.
+func (r Repository) Has(address string) bool {
+	return slices.ContainsFunc(r.URLs, func(url string) bool { return url != "" && CanonicalURL(url) == CanonicalURL(address) })
 }
 
 // Git fetches other repositories that the manifests refer to.

@@ -118,7 +118,7 @@ func (e *Expander) gitRepository(ctx context.Context, r *reader, field string, i
 
 // isOwn reports whether a GitRepository is the repository that is being rendered.
 func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
-	if e.known(spec.URL) {
+	if e.Repository.With(e.Snapshot.URL).Has(spec.URL) {
 		return o.GetName() == Bootstrap || e.sameRef(spec.Ref)
 	}
 	if o.GetName() != Bootstrap {
@@ -134,15 +134,6 @@ func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
 			o.GetNamespace(), o.GetName(), Redacted(spec.URL))
 	}
 	return true
-}
-
-func (e *Expander) known(url string) bool {
-	for _, mine := range append([]string{e.Snapshot.URL}, e.Repository.URLs...) {
-		if mine != "" && CanonicalURL(mine) == CanonicalURL(url) {
-			return true
-		}
-	}
-	return false
 }
 
 // sameRef reports whether the reference can mean the rendered commit.
