@@ -66,16 +66,10 @@ func (r reader) source(ref map[string]any) {
 
 // fluxDependencies returns the objects in dependsOn of a Flux object.
 func fluxDependencies(it *item) []manifests.ID {
-	if !it.Is(index.FluxKustomization) && !it.Is(index.HelmRelease) {
+	if !flux.Defines(it.ID.GroupKind()) {
 		return nil
 	}
-	var out []manifests.ID
-	for _, d := range nested.Maps(it.Spec, "dependsOn") {
-		id := it.Beside(it.ID.GroupKind(), nested.String(d, "name"))
-		id.Namespace = cmp.Or(nested.String(d, "namespace"), it.ID.Namespace)
-		out = append(out, id)
-	}
-	return out
+	return flux.DependsOn(it.Object)
 }
 
 // missingControllers reports operators that no workload runs although their kinds are defined and

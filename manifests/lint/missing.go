@@ -216,10 +216,8 @@ func filled(c *checker, it *item) bool {
 // defaultStorage reports claims that use the default StorageClass if the repository does not
 // define one.
 func defaultStorage(c *checker) {
-	for _, sc := range c.OfKind(index.StorageClass) {
-		if sc.Annotations["storageclass.kubernetes.io/is-default-class"] == "true" {
-			return
-		}
+	if classOf(c, nil) != nil { // the class of a claim that names none
+		return
 	}
 	var claims []*item
 	for _, it := range c.OfKind(index.Claim) {

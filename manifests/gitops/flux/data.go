@@ -2,6 +2,7 @@ package flux
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/base64"
 	"fmt"
 	"strings"
@@ -189,13 +190,17 @@ func sealed(object map[string]any) bool {
 // Delegated returns the unit of a definition that is left to Flux because of an input.
 func Delegated(def manifests.Object, input manifests.ID) manifests.Unit {
 	unit := manifests.Unit{Name: UnitName(def.ID()), Definition: def.ID(), Origin: def.Origin, Input: input}
-	depends, _, _ := unstructured.NestedSlice(def.Object, "spec", "dependsOn")
-	for _, each := range depends {
-		entry, _ := each.(map[string]any)
-		name, _ := entry["name"].(string)
-		namespace, _ := entry["namespace"].(string)
-		on := (&reader{def: def}).id(def.GroupKind(), namespace, name)
+	for _, on := range DependsOn(def) {
 		unit.After = append(unit.After, manifests.Dependency{Unit: UnitName(on), Reason: "spec.dependsOn"})
 	}
 	return unit
+}
+
+// DependsOn returns the objects in spec.dependsOn of a definition.
+func DependsOn(def manifests.Object) (ids []manifests.ID) {
+	for _, entry := range nested.Maps(def.Object, "spec", "dependsOn") {
+		namespace := cmp.Or(nested.String(entry, "namespace"), def.GetNamespace())
+		ids = append(ids, manifests.NewID(def.GroupKind(), namespace, nested.String(entry, "name")))
+	}
+	return ids
 }
