@@ -24,7 +24,7 @@ const remotesDir = ".remote"
 
 // place returns the directory of the repository in the tree that is built. It appears in messages.
 func (b remoteBase) place() string {
-	_, at, ok := strings.Cut(redacted(b.repository), "://")
+	_, at, ok := strings.Cut(Redacted(b.repository), "://")
 	if !ok {
 		at = strings.Replace(b.repository[strings.Index(b.repository, "@")+1:], ":", "/", 1)
 	}

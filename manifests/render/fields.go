@@ -125,7 +125,7 @@ func (s *survey) cloneBase(ctx context.Context, k *kustomization, dir string, n 
 		return false
 	case !s.r.options.AllowRemoteBases:
 		s.faultBy(errNotAllowed, at, "refers to the remote %q: copy the directory into the repository, %s",
-			redacted(n.Value), manifests.RemoteBase)
+			Redacted(n.Value), manifests.RemoteBase)
 		return false
 	}
 	local, ok := s.clone(ctx, at, dir, b)
@@ -175,9 +175,9 @@ func (l *faultList) remote(at place, value string) {
 	switch {
 	case at.field != "resources" || !isHTTP(value) || isClone(value):
 		l.faultBy(ErrRemote, at, "refers to the remote %q, which kustomize would clone: "+
-			"copy the directory, or the output of \"kustomize build\", into the repository", redacted(value))
+			"copy the directory, or the output of \"kustomize build\", into the repository", Redacted(value))
 	default:
-		l.faultBy(errNotAllowed, at, "refers to the remote %q: copy it into the repository, %s", redacted(value), manifests.RemoteBase)
+		l.faultBy(errNotAllowed, at, "refers to the remote %q: copy it into the repository, %s", Redacted(value), manifests.RemoteBase)
 	}
 }
 
@@ -248,7 +248,7 @@ func remoteInside(file string, d document, n *yaml.Node, key string) error {
 			value = after
 		}
 		if loads.MatchString(key) && isRemote(value) {
-			return inputErrorf(file, d.at(n), "%s refers to the remote %q: copy it into the repository", key, redacted(value))
+			return inputErrorf(file, d.at(n), "%s refers to the remote %q: copy it into the repository", key, Redacted(value))
 		}
 	}
 	return nil
@@ -274,9 +274,9 @@ func isHTTP(value string) bool {
 	return err == nil && (u.Scheme == "http" || u.Scheme == "https")
 }
 
-// redacted removes the parts of a URL that may be secret: the user and all parameters except the
+// Redacted removes the parts of a URL that may be secret: the user and all parameters except the
 // revision. The rest stays, so that users can find the URL in their files.
-func redacted(value string) string {
+func Redacted(value string) string {
 	const longest = 500
 	if u, err := url.Parse(value); err == nil && u.Host != "" {
 		ref := u.Query().Get("ref")
@@ -285,11 +285,12 @@ func redacted(value string) string {
 			u.RawQuery = url.Values{"ref": {ref}}.Encode()
 		}
 		value = u.String()
+	} else if scheme, rest, ok := strings.Cut(value, "://"); ok {
+		// A password may contain ? and a query @, so only the text that is in neither stays.
+		public, _, _ := strings.Cut(rest, "?")
+		value = scheme + "://" + public[min(strings.LastIndex(rest, "@")+1, len(public)):]
 	} else {
 		value, _, _ = strings.Cut(value, "?")
-		if scheme, rest, ok := strings.Cut(value, "://"); ok {
-			value = scheme + "://" + rest[strings.LastIndex(rest, "@")+1:]
-		}
 	}
 	return text.Shorten(value, longest)
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // checkDestination returns an error for Applications that deploy to another cluster, so that they
@@ -27,7 +29,7 @@ func (d destination) describe() string {
 	if d.Name != "" {
 		return d.Name
 	}
-	return withoutUser(d.Server)
+	return render.Redacted(d.Server)
 }
 
 // isThisCluster compares names and servers, also through the cluster Secrets.

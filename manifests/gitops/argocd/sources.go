@@ -115,28 +115,11 @@ func (x *expansion) add(rendered []manifests.Object, at map[manifests.ID]int) {
 func (s source) describe() string {
 	switch {
 	case s.Chart != "":
-		return fmt.Sprintf("chart %s of %s", s.Chart, withoutUser(s.RepoURL))
+		return fmt.Sprintf("chart %s of %s", s.Chart, render.Redacted(s.RepoURL))
 	case s.RepoURL == "":
 		return "path " + s.Path
 	}
-	return fmt.Sprintf("path %q of %s", s.Path, withoutUser(s.RepoURL))
-}
-
-// withoutUser removes credentials from a URL.
-func withoutUser(url string) string {
-	scheme, rest, ok := strings.Cut(url, "://")
-	if !ok {
-		return url
-	}
-	host, tail, _ := strings.Cut(rest, "/")
-	if i := strings.LastIndexByte(host, '@'); i >= 0 {
-		host = host[i+1:]
-	}
-	if tail != "" {
-		host += "/" + tail
-	}
-	host, _, _ = strings.Cut(host, "?") // the query can have a token
-	return scheme + "://" + host
+	return fmt.Sprintf("path %q of %s", s.Path, render.Redacted(s.RepoURL))
 }
 
 // sourceJob renders one source.
