@@ -33,14 +33,10 @@ type draft struct {
 }
 
 func newDraft(objects []manifests.Object, o Options) *draft {
-	d := &draft{
-		o: o, objects: slices.Clone(objects), given: index.New(),
+	return &draft{
+		o: o, objects: slices.Clone(objects), given: index.Of(objects),
 		copied: map[int]bool{}, gone: map[int]bool{}, changes: map[int][]Change{},
 	}
-	for _, object := range objects {
-		d.given.Add(index.NewItem(object))
-	}
-	return d
 }
 
 // mine reports whether the rules apply to an object. They do not if the plan has a setting for

@@ -115,7 +115,7 @@ func (x *Index) Add(it *Item) {
 func (x *Index) addCRD(it *Item) {
 	d := &Definition{
 		By:         it,
-		Kind:       schema.GroupKind{Group: nested.String(it.Spec, "group"), Kind: nested.String(it.Spec, "names", "kind")},
+		Kind:       manifests.DefinedKind(it.Raw),
 		Plural:     nested.String(it.Spec, "names", "plural"),
 		Namespaced: it.Spec["scope"] == "Namespaced",
 	}
@@ -179,4 +179,13 @@ func (x *Index) Resource(gk schema.GroupKind) string {
 		return d.Plural
 	}
 	return ""
+}
+
+// Of returns the index of objects. The position of an item is that of its object.
+func Of(objects []manifests.Object) *Index {
+	x := New()
+	for _, o := range objects {
+		x.Add(NewItem(o))
+	}
+	return x
 }

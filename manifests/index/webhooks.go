@@ -14,10 +14,13 @@ import (
 
 // Services returns the references of a webhook configuration or an APIService to the Services that answer for it.
 func (it *Item) Services() []map[string]any {
-	if it.Is(APIService) {
+	switch it.ID.GroupKind() {
+	case APIService:
 		return kinds.Path("service").Maps(it.Spec)
+	case MutatingWebhooks, ValidatingWebhooks:
+		return kinds.Path("webhooks.clientConfig.service").Maps(it.Raw)
 	}
-	return kinds.Path("webhooks.clientConfig.service").Maps(it.Raw)
+	return nil
 }
 
 // Interceptor describes the new objects that a webhook or an admission policy intercepts.

@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
@@ -58,4 +59,9 @@ func (x *Index) Backend(ref map[string]any) (*Item, []*Workload) {
 	}
 	selected := x.Selected(service.ID.Namespace, labels.ValidatedSetSelector(required), required)
 	return service, slices.DeleteFunc(selected, func(w *Workload) bool { return w.ID.Group == "batch" })
+}
+
+// Account returns the ServiceAccount that the pods run as.
+func (w *Workload) Account() manifests.ID {
+	return w.Beside(ServiceAccount, workload.ServiceAccount(w.Pod))
 }

@@ -108,10 +108,9 @@ func replaces(c *checker, to callee) (surely, maybe bool) {
 	resource := strings.ToLower(id.Kind) + "s"
 	near := rolesOf(c, to.backend.namespace)
 	for _, role := range c.OfKind(index.ClusterRole) {
-		for _, r := range nested.Maps(role.Raw, "rules") {
+		for _, r := range role.WriteRules() {
 			resources, names := nested.Strings(r, "resources"), nested.Strings(r, "resourceNames")
-			mayWrite := contains(nested.Strings(r, "verbs"), "update", "patch", "*")
-			if !mayWrite || !contains(nested.Strings(r, "apiGroups"), id.Group, "*") || !contains(resources, resource, "*") {
+			if !contains(nested.Strings(r, "apiGroups"), id.Group, "*") || !contains(resources, resource, "*") {
 				continue
 			}
 			general := len(names) == 0 && near[role.ID.Name]
@@ -128,8 +127,8 @@ func replaces(c *checker, to callee) (surely, maybe bool) {
 func rolesOf(c *checker, namespace string) map[string]bool {
 	roles := map[string]bool{}
 	for _, binding := range c.OfKind(index.ClusterRoleBinding) {
-		for _, s := range nested.Maps(binding.Raw, "subjects") {
-			if nested.String(s, "kind") == "ServiceAccount" && nested.String(s, "namespace") == namespace {
+		for account := range binding.Accounts() {
+			if account.Namespace == namespace {
 				roles[nested.String(binding.Raw, "roleRef", "name")] = true
 			}
 		}

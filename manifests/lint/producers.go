@@ -136,10 +136,7 @@ func templateClaims(p *products, it *item) {
 // grantedWrites adds Secrets and ConfigMaps that a Role allows to update by name. The program
 // with this Role probably creates them.
 func grantedWrites(p *products, it *item) {
-	for _, r := range nested.Maps(it.Raw, "rules") {
-		if !contains(nested.Strings(r, "verbs"), "update", "patch", "*") {
-			continue
-		}
+	for _, r := range it.WriteRules() {
 		for resource, gk := range map[string]schema.GroupKind{"secrets": index.Secret, "configmaps": index.ConfigMap} {
 			if !contains(nested.Strings(r, "resources"), resource) {
 				continue

@@ -182,12 +182,8 @@ func gatewayReferences(r reader) {
 }
 
 func bindingReferences(r reader) {
-	switch name := nested.String(r.from.Raw, "roleRef", "name"); nested.String(r.from.Raw, "roleRef", "kind") {
-	case "Role":
-		r.local(index.Role, name, "it grants")
-	case "ClusterRole":
-		r.add(index.ClusterRole, "", name, "it grants")
-	}
+	role := r.from.Role()
+	r.add(role.GroupKind(), role.Namespace, role.Name, "it grants")
 }
 
 // target adds the target of an autoscaler if it is a workload with replicas.

@@ -55,8 +55,8 @@ func uncertified(c *checker, it *item, w map[string]any) bool {
 // container.
 func patched(c *checker, it *item) bool {
 	for _, role := range c.OfKind(index.ClusterRole) {
-		for _, r := range nested.Maps(role.Raw, "rules") {
-			if contains(nested.Strings(r, "verbs"), "update", "patch", "*") && contains(nested.Strings(r, "apiGroups"), it.ID.Group, "*") {
+		for _, r := range role.WriteRules() {
+			if contains(nested.Strings(r, "apiGroups"), it.ID.Group, "*") {
 				return true
 			}
 		}

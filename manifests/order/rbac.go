@@ -1,30 +1,28 @@
 package order
 
 import (
-	"cmp"
-
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
-	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
-
-type account struct{ namespace, name string }
 
 // permissions makes workloads wait for their RBAC bindings. A controller that starts without
 // them often does not retry for minutes.
 func permissions(s *set, g *draft) {
 	aggregation(s, g)
-	granted := map[account][]int{}
+	granted := map[manifests.ID][]int{}
 	for _, it := range s.OfKind(index.RoleBinding, index.ClusterRoleBinding) {
-		binding(s, g, it, granted)
+		g.prefer(it.At, s.at(it.Role(), true), Applied, reference, "role")
+		for a := range it.Accounts() {
+			granted[a] = append(granted[a], it.At)
+		}
 	}
-	users := map[account][]int{}
-	var accounts []account
+	users := map[manifests.ID][]int{}
+	var accounts []manifests.ID
 	for _, w := range s.Workloads {
-		a := account{w.ID.Namespace, workloads.ServiceAccount(w.Pod)}
+		a := w.Account()
 		if len(granted[a]) == 0 {
 			continue
 		}
@@ -35,25 +33,7 @@ func permissions(s *set, g *draft) {
 	}
 	for _, a := range accounts {
 		g.join(users[a], granted[a], Applied, reference,
-			"permissions of ServiceAccount "+a.namespace+"/"+a.name, "permissions")
-	}
-}
-
-// binding makes a binding wait for its role and adds it to the accounts in its subjects.
-func binding(s *set, g *draft, it *index.Item, granted map[account][]int) {
-	switch role := nested.String(it.Raw, "roleRef", "name"); nested.String(it.Raw, "roleRef", "kind") {
-	case "Role":
-		g.prefer(it.At, s.find(index.Role, it.ID.Namespace, role), Applied, reference, "role")
-	case "ClusterRole":
-		g.prefer(it.At, s.find(index.ClusterRole, "", role), Applied, reference, "role")
-	}
-	seen := map[account]bool{}
-	for _, subject := range nested.Maps(it.Raw, "subjects") {
-		a := account{cmp.Or(nested.String(subject, "namespace"), it.ID.Namespace), nested.String(subject, "name")}
-		if nested.String(subject, "kind") == "ServiceAccount" && !seen[a] {
-			seen[a] = true
-			granted[a] = append(granted[a], it.At)
-		}
+			"permissions of "+a.String(), "permissions")
 	}
 }
 

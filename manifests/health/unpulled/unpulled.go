@@ -10,11 +10,13 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
+	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 )
 
 // Set has the objects that lack an image. A nil *Set is empty. Only Add changes it.
 type Set struct {
-	objects []manifests.Object
+	items []*index.Item
 	// users has the objects that need each object to work.
 	users map[int][]int
 	// why has the message for each object in the set.
@@ -25,7 +27,8 @@ type Set struct {
 
 // New returns an empty set. Its methods take indexes into objects.
 func New(objects []manifests.Object) *Set {
-	return &Set{objects: objects, users: usersOf(objects), why: map[int]string{}, images: map[int][]string{}}
+	x := index.Of(objects)
+	return &Set{items: x.Items, users: usersOf(x, generated.Of(objects, nil)), why: map[int]string{}, images: map[int][]string{}}
 }
 
 // Add adds a workload if its pods lack an image, and the objects that need it. It returns the objects
@@ -46,7 +49,7 @@ func (s *Set) Add(workload int, f pods.Finding) (added []int) {
 	for n := 0; n < len(added); n++ {
 		for _, user := range s.users[added[n]] {
 			if !s.Has(user) {
-				s.why[user] = fmt.Sprintf("it needs %s, whose %s cannot be pulled here", s.objects[workload].ID(), images)
+				s.why[user] = fmt.Sprintf("it needs %s, whose %s cannot be pulled here", s.items[workload].ID, images)
 				s.images[user] = f.Unpulled
 				added = append(added, user)
 			}
@@ -59,7 +62,7 @@ func (s *Set) Add(workload int, f pods.Finding) (added []int) {
 func (s *Set) Has(i int) bool { return s != nil && s.why[i] != "" }
 
 // Blocks reports whether an object makes the API server call a workload that does not run.
-func (s *Set) Blocks(i int) bool { return s.Has(i) && len(backends(s.objects[i])) > 0 }
+func (s *Set) Blocks(i int) bool { return s.Has(i) && len(s.items[i].Services()) > 0 }
 
 // Assess returns NotProvable for an object in the set, unless the cluster shows its true health.
 func (s *Set) Assess(i int, live health.Assessment) health.Assessment {
