@@ -4,15 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"net"
 	"net/http"
-	"slices"
-	"sync"
+	"sync/atomic"
 	"time"
 
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/util/connrotation"
 )
 
 // dialTimeout and handshakeTimeout limit a connection attempt. A new control plane can accept
@@ -54,7 +53,7 @@ func newLane(config *rest.Config) (*lane, error) {
 	if t.DialContext == nil {
 		t.DialContext = (&net.Dialer{Timeout: dialTimeout, KeepAlive: 30 * time.Second}).DialContext
 	}
-	open := &connections{dial: t.DialContext, all: map[*connection]bool{}}
+	open := &connections{dialer: connrotation.NewDialer(t.DialContext)}
 	t.DialContext = open.dialContext
 	if t.Proxy == nil {
 		t.Proxy = utilnet.NewProxierWithNoProxyCIDR(http.ProxyFromEnvironment)
@@ -72,48 +71,19 @@ func newLane(config *rest.Config) (*lane, error) {
 // enough: a connection whose last request was just canceled would stay open until the idle
 // timeout.
 type connections struct {
-	dial func(ctx context.Context, network, address string) (net.Conn, error)
-
-	mu     sync.Mutex
-	all    map[*connection]bool
-	closed bool
-}
-
-type connection struct {
-	net.Conn
-	of *connections
+	dialer *connrotation.Dialer
+	closed atomic.Bool
 }
 
 func (c *connections) dialContext(ctx context.Context, network, address string) (net.Conn, error) {
-	conn, err := c.dial(ctx, network, address)
-	if err != nil {
-		return nil, err
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.closed {
+	conn, err := c.dialer.DialContext(ctx, network, address)
+	if err == nil && c.closed.Load() { // close may have missed it
 		return nil, errors.Join(net.ErrClosed, conn.Close())
 	}
-	own := &connection{Conn: conn, of: c}
-	c.all[own] = true
-	return own, nil
+	return conn, err
 }
 
 func (c *connections) close() {
-	c.mu.Lock()
-	c.closed = true
-	open := slices.Collect(maps.Keys(c.all))
-	c.mu.Unlock()
-	for _, conn := range open {
-		// An error does not matter: the connection is no longer used.
-		_ = conn.Close()
-	}
-}
-
-// Close closes the connection and removes it from the set.
-func (c *connection) Close() error {
-	c.of.mu.Lock()
-	delete(c.of.all, c)
-	c.of.mu.Unlock()
-	return c.Conn.Close()
+	c.closed.Store(true)
+	c.dialer.CloseAll()
 }
