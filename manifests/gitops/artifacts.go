@@ -58,7 +58,7 @@ func artifactOf(q flux.OCIReference) string {
 }
 
 func (r *remotes) pull(ctx context.Context, key sourceKey, q flux.OCIReference) (*flux.OCIArtifact, *helm.Layer, error) {
-	ref := helm.Ref{Repository: q.URL, PlainHTTP: q.Insecure}
+	ref := helm.Ref{Repository: q.URL, PlainHTTP: q.Insecure, MediaType: q.MediaType, Manifest: q.Digest}
 	var err error
 	if ref.Auth, err = authOf(q.URL, q.Credentials, q.Certificates); err != nil {
 		return nil, nil, err
@@ -66,15 +66,11 @@ func (r *remotes) pull(ctx context.Context, key sourceKey, q flux.OCIReference) 
 	if ref, err = redirected(ref, r.mirrors); err != nil {
 		return nil, nil, err
 	}
-	want := helm.LayerRef{
-		Repository: ref.Repository, PlainHTTP: ref.PlainHTTP, Auth: ref.Auth, MediaType: q.MediaType,
-		Manifest: q.Digest, SemVer: q.SemVer, Filter: q.SemverFilter, Tag: q.Tag,
-		InputName: fmt.Sprintf("artifact %s, %s", key.url, key.requested),
-	}
+	ref.InputName = fmt.Sprintf("artifact %s, %s", key.url, key.requested)
 	if pin, ok := r.pinned(key); ok {
-		want.Manifest, want.Digest = pin.Revision, pin.Digest
+		ref.Manifest, ref.Digest = pin.Revision, pin.Digest
 	}
-	layer, err := r.fetcher.FetchLayer(ctx, want)
+	layer, err := r.fetcher.FetchLayer(ctx, helm.LayerRef{Ref: ref, SemVer: q.SemVer, Filter: q.SemverFilter, Tag: q.Tag})
 	if err != nil {
 		return nil, nil, err
 	}

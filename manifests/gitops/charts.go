@@ -132,7 +132,7 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 		return nil, c.withoutToken(r, err)
 	}
 	if r.Unrendered {
-		names, more := found.CRDs(r.SkipCRDs)
+		names, more := found.CRDs(!r.IncludeCRDs)
 		return &flux.Chart{CRDNames: names, MoreCRDs: more}, nil
 	}
 	_, noDefaults := found.ReadFile("values.yaml")
@@ -146,22 +146,16 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 	}
 	// A kind that is unknown now may become known when more is rendered.
 	unknown := false
-	result, err := c.renderOnce(ctx, helm.Request{
-		Chart: found, Unit: r.Unit, ReleaseName: r.Release, Namespace: r.Namespace, Values: r.Values, Redact: r.Redact,
-		IncludeCRDs: !r.SkipCRDs, SkipSchemaValidation: r.NoSchema, Flux: r.Strategy, Build: r.Build, Helm3: r.Helm3, NoDurations: r.NoDurations,
-		KubeVersion: c.options.KubeVersion, APIVersions: found.WithKnown(r.Kinds, c.known), PostRender: r.PostRender, Twice: true,
-		ReleaseMetadata: r.ReleaseMetadata, Lookup: lookupOf(r),
-		Namespaced: func(gk schema.GroupKind) (namespaced, known bool) {
-			if r.Namespaced != nil {
-				namespaced, known = r.Namespaced(gk)
-			}
-			if !known {
-				namespaced, known = c.known[gk]
-			}
-			unknown = unknown || !known
-			return namespaced, known
-		},
-	})
+	r.Namespaced = func(gk schema.GroupKind) (namespaced, known bool) {
+		if namespaced, known = r.Scopes[gk]; !known {
+			namespaced, known = c.known[gk]
+		}
+		unknown = unknown || !known
+		return namespaced, known
+	}
+	r.KubeVersion, r.APIVersions = c.options.KubeVersion, found.WithKnown(r.APIVersions, c.known)
+	r.Chart, r.Lookup, r.Twice = found, lookupOf(r), true
+	result, err := c.renderOnce(ctx, r.Request)
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -44,9 +43,7 @@ func renderChart(
 	o render.Options,
 	charts *Charts,
 ) (*render.Result, error) {
-	made, err := charts.Render(ctx, flux.ChartRequest{
-		Unit: dir, Release: release, Namespace: o.DefaultNamespace, Source: flux.ChartSource{From: dir, Files: snap.FS, Path: dir},
-	})
+	made, err := charts.Render(ctx, directoryRequest(snap, dir, release, o.DefaultNamespace))
 	if err != nil {
 		return nil, &render.InputError{File: dir, Message: err.Error(), Err: err}
 	}

@@ -278,10 +278,10 @@ func expandFleet(t *testing.T, dir, issuer, podinfo string) {
 				t.Errorf("the issuer comes from %s", o.Origin)
 			}
 			for _, request := range fake.requests {
-				if request.Release == "podinfo" && (request.Source.Repository.Version != version || request.Source.Repository.URL != podinfo) {
+				if request.ReleaseName == "podinfo" && (request.Source.Repository.Version != version || request.Source.Repository.URL != podinfo) {
 					t.Errorf("podinfo: %+v", request.Source.Repository)
 				}
-				if request.Release == "cert-manager" && (request.Source.OCI.SemVer != "1.x" || !request.Source.OCI.Copy) {
+				if request.ReleaseName == "cert-manager" && (request.Source.OCI.SemVer != "1.x" || !request.Source.OCI.Copy) {
 					t.Errorf("cert-manager: %+v", request.Source.OCI)
 				}
 			}

@@ -66,15 +66,11 @@ func (c *Charts) drop(key releaseKey) {
 	delete(c.frozen, key)
 }
 
-// frozenResult is a helm.Result in its stored form.
+// frozenResult is a helm.Result in its stored form. It replaces the lists of objects, whose JSON would lack origins and rules.
 type frozenResult struct {
-	Objects          []frozenObject      `json:"objects"`
-	Definitions      int                 `json:"definitions,omitempty"`
-	LeftOut          []helm.LeftOut      `json:"leftOut,omitempty"`
-	IdleHooks        []frozenObject      `json:"idleHooks,omitempty"`
-	Chart            json.RawMessage     `json:"chart"`
-	NonDeterministic []helm.Finding      `json:"nonDeterministic,omitempty"`
-	Warnings         []manifests.Warning `json:"warnings,omitempty"`
+	helm.Result
+	Objects   []frozenObject `json:"objects"`
+	IdleHooks []frozenObject `json:"idleHooks,omitempty"`
 }
 
 type frozenObject struct {
@@ -84,10 +80,7 @@ type frozenObject struct {
 }
 
 func freeze(key releaseKey, r *helm.Result) (FrozenRelease, error) {
-	raw, err := json.Marshal(frozenResult{
-		Objects: frozenObjects(r.Objects), Definitions: r.Definitions, LeftOut: r.LeftOut, IdleHooks: frozenObjects(r.IdleHooks),
-		Chart: r.Chart, NonDeterministic: r.NonDeterministic, Warnings: r.Warnings,
-	})
+	raw, err := json.Marshal(frozenResult{Result: *r, Objects: frozenObjects(r.Objects), IdleHooks: frozenObjects(r.IdleHooks)})
 	if err != nil {
 		return FrozenRelease{}, fmt.Errorf("store release %s: %w", key.release, err)
 	}
@@ -109,10 +102,8 @@ func (f FrozenRelease) thaw() (*helm.Result, error) {
 	if err != nil || slices.ContainsFunc(slices.Concat(in.Objects, in.IdleHooks), isEmpty) { // the error may quote a Secret
 		return nil, fmt.Errorf("the stored rendering of release %s/%s cannot be read; start another run", f.Namespace, f.Release)
 	}
-	return &helm.Result{
-		Objects: thawedObjects(in.Objects), Definitions: in.Definitions, LeftOut: in.LeftOut, IdleHooks: thawedObjects(in.IdleHooks),
-		Chart: in.Chart, NonDeterministic: in.NonDeterministic, Warnings: in.Warnings,
-	}, nil
+	in.Result.Objects, in.Result.IdleHooks = thawedObjects(in.Objects), thawedObjects(in.IdleHooks)
+	return &in.Result, nil
 }
 
 func thawedObjects(objects []frozenObject) (all []manifests.Object) {

@@ -170,7 +170,7 @@ type charts struct {
 func (c *charts) Render(_ context.Context, r flux.ChartRequest) (*flux.Chart, error) {
 	c.requests = append(c.requests, r)
 	out := &flux.Chart{}
-	for _, name := range append(c.objects, r.Release) {
+	for _, name := range append(c.objects, r.ReleaseName) {
 		u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "data": map[string]any{"values": fmt.Sprint(r.Values)}}}
 		u.SetName(name)
 		out.Objects = append(out.Objects, manifests.Object{Unstructured: u, Origin: manifests.Origin{Unit: r.Unit, File: "chart/templates/x.yaml", Line: 1}})

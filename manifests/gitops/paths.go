@@ -79,10 +79,8 @@ func dropSharedReleases(ofPaths map[string]Handover) (warnings []string) {
 // release adds the objects of a chart in the repository. The release has the name of the directory.
 func release(ctx context.Context, snap *source.Snapshot, statePath, namespace string, charts *Charts, all *render.Result) error {
 	dir := cleaned(statePath)
-	request := flux.ChartRequest{
-		Unit: dir, Release: path.Base(dir), Namespace: namespace, Source: flux.ChartSource{From: dir, Files: snap.FS, Path: dir},
-		Kinds: helm.APIVersionsOf(all.Objects), ReleaseMetadata: true,
-	}
+	request := directoryRequest(snap, dir, path.Base(dir), namespace)
+	request.APIVersions, request.ReleaseMetadata = helm.APIVersionsOf(all.Objects), true
 	for _, name := range charts.values[statePath] {
 		text, err := valuesFile(nil, request.Source, name)
 		var values map[string]any
@@ -99,7 +97,7 @@ func release(ctx context.Context, snap *source.Snapshot, statePath, namespace st
 		if err != nil {
 			return err
 		}
-		request.Release = found.Name
+		request.ReleaseName = found.Name
 	}
 	made, err := charts.Render(ctx, request)
 	if err != nil {
@@ -122,3 +120,11 @@ func release(ctx context.Context, snap *source.Snapshot, statePath, namespace st
 
 // cleaned returns a path in the form that render uses.
 func cleaned(p string) string { return path.Clean("./" + strings.TrimLeft(p, "/")) }
+
+// directoryRequest asks for the chart in a directory of the snapshot.
+func directoryRequest(snap *source.Snapshot, dir, release, namespace string) flux.ChartRequest {
+	return flux.ChartRequest{
+		Request: helm.Request{Unit: dir, ReleaseName: release, Namespace: namespace, IncludeCRDs: true},
+		Source:  flux.ChartSource{From: dir, Files: snap.FS, Path: dir},
+	}
+}

@@ -44,11 +44,11 @@ func GeneratedFields(o manifests.Object) (pointers []string) {
 // lookupOf returns what the function lookup finds. It leaves out generated values, because a later verification could
 // not know that the chart has copied them.
 func lookupOf(r flux.ChartRequest) func(manifests.ID) (helm.Existing, bool) {
-	if r.Lookup == nil {
+	if r.OfOtherUnits == nil {
 		return nil
 	}
 	return func(id manifests.ID) (helm.Existing, bool) {
-		o, data, found := r.Lookup(id)
+		o, data, found := r.OfOtherUnits(id)
 		if !found || len(GeneratedFields(o)) > 0 {
 			return helm.Existing{}, false
 		}

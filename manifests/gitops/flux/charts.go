@@ -24,48 +24,23 @@ type Charts interface {
 
 // ChartRequest contains everything that is needed to render a chart, without types of Flux.
 type ChartRequest struct {
-	// Unit is set in the Origin of the objects.
-	Unit   string
+	// Request has what the definition says about the rendering. Charts adds the chart, and what it knows about the cluster.
+	helm.Request
 	Source ChartSource
-	// Release and Namespace are the name of the release and its namespace. The result may contain
-	// objects without a namespace, because they get one later.
-	Release, Namespace string
-	// Values override those of the chart and of ValuesFiles. ValuesFiles are relative to the chart.
-	// For a chart in a Git repository, they are relative to the root of the repository.
-	Values                   map[string]any
+	// ValuesFiles are relative to the chart. For a chart in a Git repository, they are relative to the root of the
+	// repository. Values override them.
 	ValuesFiles              []string
 	IgnoreMissingValuesFiles bool
-	// Build replaces the part of the chart's version after the plus sign; "" keeps it. DigestAsBuild
-	// takes it from the digest of Source.OCI.
-	Build         string
+	// DigestAsBuild takes Build from the digest of Source.OCI.
 	DigestAsBuild bool
-	// Strategy is empty if Flux does not install the chart.
-	Strategy helm.Strategy
-	// Helm3 is true if the installed Flux has Helm 3.
-	Helm3 bool
-	// NoDurations is true if its Helm is older than 4.3.
-	NoDurations bool
-	// SkipCRDs excludes the crds directory of the chart.
-	SkipCRDs bool
 	// Unrendered only reads the chart, for Chart.CRDNames.
 	Unrendered bool
 	// NoHooks excludes hooks.
 	NoHooks bool
-	// ReleaseMetadata is as in helm.Request.
-	ReleaseMetadata bool
-	// NoSchema disables the check of the values against the chart's schema.
-	NoSchema bool
-	// Kinds are the kinds that the manifests install, as group/version/kind and group/version.
-	// Templates see them in .Capabilities.APIVersions in addition to the built-in kinds.
-	Kinds []string
-	// Namespaced returns the scope of these kinds.
-	Namespaced func(schema.GroupKind) (namespaced, known bool)
-	// Redact lists values from Secrets. No message may contain them.
-	Redact []string
-	// Lookup returns a Secret or ConfigMap of another unit, with its values; nil for none.
-	Lookup func(manifests.ID) (manifests.Object, map[string][]byte, bool)
-	// PostRender changes the rendered objects before they get a namespace; nil for no change.
-	PostRender func(context.Context, []manifests.Object) ([]manifests.Object, error)
+	// Scopes has the kinds that the manifests install. The value is true if the kind is namespaced.
+	Scopes map[schema.GroupKind]bool
+	// OfOtherUnits returns a Secret or ConfigMap of another unit, with its values; nil for none.
+	OfOtherUnits func(manifests.ID) (manifests.Object, map[string][]byte, bool)
 }
 
 // ChartSource is the location of a chart. Exactly one of Repository, OCI and Files is set.
@@ -136,7 +111,7 @@ func (c *Chart) Release(r ChartRequest, serverSide bool) (*helm.Release, error) 
 		return nil, nil
 	}
 	return helm.NewRelease(helm.Installation{
-		Name: r.Release, Namespace: r.Namespace, Chart: c.Summary, Values: r.Values,
+		Name: r.ReleaseName, Namespace: r.Namespace, Chart: c.Summary, Values: r.Values,
 		Objects: slices.Concat(c.Objects, c.IdleHooks), NoHooks: r.NoHooks, ServerSide: serverSide,
 	})
 }

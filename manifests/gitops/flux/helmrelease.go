@@ -7,7 +7,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/kustomize/api/types"
 
@@ -110,14 +109,18 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 		return nil, r.unsupportedf("", "Helm charts are not rendered here")
 	}
 	request := ChartRequest{
-		Unit: r.unit, Release: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),
-		Strategy: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3, NoDurations: r.NoDurations,
-		SkipCRDs: spec.Install.CRDs == "Skip", NoHooks: spec.Install.DisableHooks,
-		NoSchema: spec.Install.DisableSchemaValidation, Kinds: installed(r.state), Namespaced: scopes(r.state),
+		Request: helm.Request{
+			Unit: r.unit, ReleaseName: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),
+			Flux: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3, NoDurations: r.NoDurations,
+			IncludeCRDs: spec.Install.CRDs != "Skip", SkipSchemaValidation: spec.Install.DisableSchemaValidation,
+			APIVersions: installed(r.state),
+		},
+		NoHooks:    spec.Install.DisableHooks,
+		Scopes:     render.DefinedScopes(r.state.List(index.CRD)),
 		Unrendered: e.outline != nil,
 	}
 	if spec.PostRenderStrategy == "" && r.RawHooks {
-		request.Strategy = helm.NoHooks
+		request.Flux = helm.NoHooks
 	}
 	if err := e.chart(ctx, r, spec, &request); err != nil {
 		return nil, err
@@ -126,7 +129,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 	if request.Values, err = r.values(spec); err != nil {
 		return nil, err
 	}
-	request.Redact, request.Lookup = r.redact, r.lookup
+	request.Redact, request.OfOtherUnits = r.redact, r.lookup
 	if len(spec.PostRenderers) > 0 {
 		request.PostRender = func(ctx context.Context, objects []manifests.Object) ([]manifests.Object, error) {
 			return e.postRendered(ctx, r, spec, objects)
@@ -191,15 +194,6 @@ func installed(s State) []string {
 		}
 	}
 	return all
-}
-
-// scopes returns the scopes of the kinds that the manifests define.
-func scopes(s State) func(schema.GroupKind) (namespaced, known bool) {
-	all := render.DefinedScopes(s.List(index.CRD))
-	return func(gk schema.GroupKind) (namespaced, known bool) {
-		namespaced, known = all[gk]
-		return namespaced, known
-	}
 }
 
 // postRendered applies spec.postRenderers in order.

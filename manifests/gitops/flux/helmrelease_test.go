@@ -40,12 +40,12 @@ func TestChartsOfAHelmRelease(t *testing.T) {
 		"in this repository": {hr("chart: {spec: {chart: ./charts/web, valuesFiles: [v.yaml], sourceRef: {kind: GitRepository, name: flux-system}}}"), func(r ChartRequest) bool {
 			return r.Source.Path == "charts/web" && read(t, r.Source.Files, "charts/web/Chart.yaml") == "name: web" && r.ValuesFiles[0] == "v.yaml"
 		}},
-		"names": {hr(chart, "targetNamespace: shop") + repository, func(r ChartRequest) bool { return r.Release == "shop-app" && r.Namespace == "shop" }},
+		"names": {hr(chart, "targetNamespace: shop") + repository, func(r ChartRequest) bool { return r.ReleaseName == "shop-app" && r.Namespace == "shop" }},
 		"long name": {hr(chart, "releaseName: "+strings.Repeat("n", 60)) + repository, func(r ChartRequest) bool {
-			return len(r.Release) == 53 && strings.HasPrefix(r.Release, strings.Repeat("n", 40)+"-") && r.Namespace == "flux-system"
+			return len(r.ReleaseName) == 53 && strings.HasPrefix(r.ReleaseName, strings.Repeat("n", 40)+"-") && r.Namespace == "flux-system"
 		}},
 		"install": {hr(chart, "install: {crds: Skip, disableHooks: true, disableSchemaValidation: true}") + repository, func(r ChartRequest) bool {
-			return r.SkipCRDs && r.NoHooks && r.NoSchema
+			return !r.IncludeCRDs && r.NoHooks && r.SkipSchemaValidation
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

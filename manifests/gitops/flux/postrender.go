@@ -26,7 +26,7 @@ func (r *reader) labeled(spec helmReleaseSpec, request ChartRequest, chart *Char
 	}
 	all = append(all, withoutTwins(chart.Objects)...)
 	for _, o := range slices.Concat(chart.Objects, chart.IdleHooks) {
-		if o.IsHook() && request.Strategy == helm.NoHooks {
+		if o.IsHook() && request.Flux == helm.NoHooks {
 			continue
 		}
 		if m := spec.CommonMetadata; m != nil {
@@ -35,7 +35,7 @@ func (r *reader) labeled(spec helmReleaseSpec, request ChartRequest, chart *Char
 		}
 		if insert(o, "labels", owner); !o.IsHook() {
 			r.overwrite(o, o.ID(), map[string]string{"app.kubernetes.io/managed-by": "Helm"}, map[string]string{
-				"meta.helm.sh/release-name": request.Release, "meta.helm.sh/release-namespace": request.Namespace,
+				"meta.helm.sh/release-name": request.ReleaseName, "meta.helm.sh/release-namespace": request.Namespace,
 			})
 		}
 	}

@@ -33,12 +33,12 @@ type Chart struct {
 
 // file is a file of a chart with its path in it. Packed subcharts are unpacked.
 type file struct {
-	name string
-	data []byte
+	Name string
+	Data []byte
 }
 
 // template reports whether the file is a template of the chart or of a subchart.
-func (f file) template() bool { return strings.Contains("/"+f.name, "/templates/") }
+func (f file) template() bool { return strings.Contains("/"+f.Name, "/templates/") }
 
 // String returns a name for messages: chart podinfo 6.7.0, or chart charts/podinfo.
 func (c *Chart) String() string {
@@ -99,12 +99,12 @@ func (u *unpacker) archive(data []byte, at string, depth int) ([]file, error) {
 // add unpacks a file if it is a packed chart. Otherwise Helm's loader would unpack it, which has no
 // limit across several archives.
 func (u *unpacker) add(f file, depth int) ([]file, error) {
-	if !packed.MatchString(f.name) {
+	if !packed.MatchString(f.Name) {
 		return []file{f}, nil
 	}
-	inner, err := u.archive(f.data, strings.TrimSuffix(f.name, ".tgz")+"~", depth+1)
+	inner, err := u.archive(f.Data, strings.TrimSuffix(f.Name, ".tgz")+"~", depth+1)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", printable(f.name), err)
+		return nil, fmt.Errorf("%s: %w", printable(f.Name), err)
 	}
 	return inner, nil
 }
@@ -147,7 +147,8 @@ func (c *Chart) load() (loaded *helmchart.Chart, err error) {
 	}()
 	files := make([]*archive.BufferedFile, len(c.files))
 	for i, f := range c.files {
-		files[i] = &archive.BufferedFile{Name: f.name, Data: slices.Clone(f.data)}
+		// An empty file reaches the child process as nil, which Helm would take for a missing one.
+		files[i] = &archive.BufferedFile{Name: f.Name, Data: append([]byte{}, f.Data...)}
 	}
 	loaded, err = helmloader.LoadFiles(files)
 	if err != nil {
@@ -211,8 +212,8 @@ func compatible(want, version string) bool {
 func (c *Chart) ReadFile(name string) ([]byte, error) {
 	clean := path.Clean(name)
 	for _, f := range c.files {
-		if f.name == clean {
-			return slices.Clone(f.data), nil
+		if f.Name == clean {
+			return slices.Clone(f.Data), nil
 		}
 	}
 	return nil, fmt.Errorf("%s has no file %q: %w", c, printable(name), errNoFile)
@@ -223,8 +224,8 @@ func (c *Chart) ReadFile(name string) ([]byte, error) {
 func (c *Chart) Glob(pattern string) []string {
 	var names []string
 	for _, f := range c.files {
-		if ok, err := doublestar.Match(path.Clean(pattern), f.name); ok && err == nil {
-			names = append(names, f.name)
+		if ok, err := doublestar.Match(path.Clean(pattern), f.Name); ok && err == nil {
+			names = append(names, f.Name)
 		}
 	}
 	slices.Sort(names)
@@ -243,7 +244,7 @@ func (noFileError) Is(target error) bool { return target == fs.ErrNotExist }
 func (c *Chart) WithValues(text []byte) *Chart {
 	const name = "values.yaml"
 	other := *c
-	other.files = slices.DeleteFunc(slices.Clone(c.files), func(f file) bool { return f.name == name })
+	other.files = slices.DeleteFunc(slices.Clone(c.files), func(f file) bool { return f.Name == name })
 	other.files = append(other.files, file{name, slices.Clone(text)})
 	return &other
 }
@@ -251,6 +252,6 @@ func (c *Chart) WithValues(text []byte) *Chart {
 // Mentions reports whether a template of the chart or of a subchart contains the text.
 func (c *Chart) Mentions(text string) bool {
 	return slices.ContainsFunc(c.files, func(f file) bool {
-		return f.template() && bytes.Contains(f.data, []byte(text))
+		return f.template() && bytes.Contains(f.Data, []byte(text))
 	})
 }

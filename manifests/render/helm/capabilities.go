@@ -130,7 +130,7 @@ func (c *Chart) versionsNamed() map[string]map[string]bool {
 		if !f.template() {
 			continue
 		}
-		for _, named := range groupVersion.FindAllSubmatch(f.data, -1) {
+		for _, named := range groupVersion.FindAllSubmatch(f.Data, -1) {
 			group := string(named[1])
 			if found[group] == nil {
 				found[group] = map[string]bool{}

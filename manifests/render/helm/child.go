@@ -20,7 +20,7 @@ func init() { child.Register("helm", task.run) }
 type task struct {
 	// Request lacks its functions, its values and the files of its chart.
 	Request Request
-	Files   []struct{ Name, Data string }
+	Files   []file
 	Values  subprocess.Value
 	Now     time.Time
 	// Existing is as in job.
@@ -46,11 +46,8 @@ func (j *job) inChild(ctx context.Context) (*output, error) {
 	if err != nil {
 		return nil, j.stopped(err)
 	}
-	t := task{Request: j.Request, Values: values, Now: j.Now(), Existing: j.existing}
+	t := task{Request: j.Request, Files: j.Chart.files, Values: values, Now: j.Now(), Existing: j.existing}
 	t.Request.Values, t.Request.Redact, t.Request.Limits = nil, nil, j.limits
-	for _, f := range j.Chart.files {
-		t.Files = append(t.Files, struct{ Name, Data string }{f.name, string(f.data)})
-	}
 	// The answer also has the files of the crds directories.
 	limits := subprocess.Limits{CPU: j.limits.RenderTime, Memory: j.limits.Memory, Answer: j.limits.OutputBytes + j.limits.ExpandedBytes}
 	a, _, err := child.Call(ctx, limits, t)
@@ -75,9 +72,7 @@ func (j *job) inChild(ctx context.Context) (*output, error) {
 func (t task) run() answer {
 	j := &job{Request: t.Request, limits: t.Request.Limits, existing: t.Existing}
 	j.Values, _ = t.Values.Unpack().(map[string]any)
-	for _, f := range t.Files {
-		j.Chart.files = append(j.Chart.files, file{f.Name, []byte(f.Data)})
-	}
+	j.Chart.files = t.Files
 	var a answer
 	var err error
 	switch a.Output, err = j.templates(t.Now); {

@@ -18,11 +18,11 @@ var crdName = regexp.MustCompile(`(?m)^ {2,4}name: ["']?([a-z0-9]+(?:\.[a-z0-9-]
 // with which an operator can register its own.
 func (c *Chart) CRDs(skipDirectory bool) (names []string, more bool) {
 	for _, f := range c.files {
-		if !f.template() && (skipDirectory || !strings.Contains("/"+f.name, "/crds/")) {
+		if !f.template() && (skipDirectory || !strings.Contains("/"+f.Name, "/crds/")) {
 			continue
 		}
-		more = more || bytes.Contains(f.data, []byte("customresourcedefinitions"))
-		for document := range bytes.SplitSeq(f.data, []byte("\n---")) {
+		more = more || bytes.Contains(f.Data, []byte("customresourcedefinitions"))
+		for document := range bytes.SplitSeq(f.Data, []byte("\n---")) {
 			if !bytes.Contains(document, []byte("kind: CustomResourceDefinition")) {
 				continue
 			}

@@ -34,7 +34,7 @@ func (t *treeReader) dependencies(c *Chart, depth int) error {
 		}
 		at := path.Join("charts", sub.Name+"-"+sub.Version+"~")
 		for _, f := range sub.files {
-			c.files = append(c.files, file{path.Join(at, f.name), f.data})
+			c.files = append(c.files, file{path.Join(at, f.Name), f.Data})
 		}
 	}
 	return nil
@@ -67,7 +67,7 @@ func (t *treeReader) fetch(c *Chart, lock *helmchart.Lock, want *helmchart.Depen
 	sub := fetched.Chart
 	t.unpack.files += len(sub.files)
 	for _, f := range sub.files {
-		t.unpack.bytes -= int64(len(f.data))
+		t.unpack.bytes -= int64(len(f.Data))
 	}
 	if t.unpack.files > t.unpack.limits.Files || t.unpack.bytes < 0 {
 		return nil, fmt.Errorf("%s is too large with its dependencies: %w", c, ErrLimit)

@@ -15,22 +15,11 @@ const mostPattern = 256
 
 // LayerRef identifies a layer of an OCI artifact. It does not have to contain a chart.
 type LayerRef struct {
-	// Repository is an address that starts with oci://.
-	Repository string
-	// These select the artifact. The order is Manifest (a digest), SemVer, Tag. If all are empty,
-	// it is the tag latest. SemVer is a range, and Filter a regular expression that tags must also
-	// match.
-	Manifest, SemVer, Filter, Tag string
-	// MediaType selects the layer; "" for the first one.
-	MediaType string
-	// Digest is the expected digest of the layer, sha256:…; "" accepts any.
-	Digest string
-	// PlainHTTP connects to the registry without TLS.
-	PlainHTTP bool
-	// Auth is sent only to the registry.
-	Auth Auth
-	// InputName is as in Ref.
-	InputName string
+	// Ref has an address that starts with oci://, and no Name. Without a MediaType, the first layer is used.
+	Ref
+	// The artifact is selected by Manifest, else by SemVer, else by Tag. If all are empty, it is the tag latest.
+	// SemVer is a range, and Filter a regular expression that tags must also match.
+	SemVer, Filter, Tag string
 }
 
 // Layer is a layer of an artifact.
@@ -45,10 +34,8 @@ type Layer struct {
 // FetchLayer returns one layer. If both digests are set and the layer is in the cache, it does not
 // use the network. It returns the same errors as Fetch.
 func (f *Fetcher) FetchLayer(ctx context.Context, ref LayerRef) (*Layer, error) {
-	r, err := newAddress(Ref{
-		Repository: ref.Repository, Version: cmp.Or(ref.Manifest, ref.SemVer, ref.Tag, "latest"), Digest: ref.Digest, Manifest: ref.Manifest,
-		MediaType: ref.MediaType, PlainHTTP: ref.PlainHTTP, Auth: ref.Auth, InputName: ref.InputName,
-	})
+	ref.Version = cmp.Or(ref.Manifest, ref.SemVer, ref.Tag, "latest")
+	r, err := newAddress(ref.Ref)
 	if err != nil {
 		return nil, err
 	}

@@ -88,21 +88,21 @@ type Request struct {
 // Result is the result of a rendering.
 type Result struct {
 	// Objects of the crds directories come first, then those of the templates in order.
-	Objects []manifests.Object
+	Objects []manifests.Object `json:"objects"`
 	// Definitions is the number of objects from crds directories.
-	Definitions int
+	Definitions int `json:"definitions,omitempty"`
 	// LeftOut lists objects of the chart that a rebuild does not need.
-	LeftOut []LeftOut
+	LeftOut []LeftOut `json:"leftOut,omitempty"`
 	// IdleHooks are the hooks among them. A release needs them for tests, rollbacks and its deletion.
-	IdleHooks []manifests.Object
+	IdleHooks []manifests.Object `json:"idleHooks,omitempty"`
 	// Chart describes the chart for NewRelease.
-	Chart json.RawMessage
+	Chart json.RawMessage `json:"chart"`
 	// NonDeterministic lists the differences in a second rendering.
-	NonDeterministic []Finding
+	NonDeterministic []Finding `json:"nonDeterministic,omitempty"`
 	// ReadsClock is true if a template asked for the time, even if a second rendering is the same.
-	ReadsClock bool
+	ReadsClock bool `json:"-"`
 	// Warnings are messages for users, in a fixed order.
-	Warnings []manifests.Warning
+	Warnings []manifests.Warning `json:"warnings,omitempty"`
 }
 
 // LeftOut is a rendered object that is not included.
