@@ -20,18 +20,18 @@ import (
 )
 
 // Helm implements argocd.Renderer.
-func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (argocd.Rendered, error) {
+func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (*render.Result, error) {
 	c, err := r.chart(ctx, q)
 	if err != nil {
-		return argocd.Rendered{}, err
+		return nil, err
 	}
 	values, err := r.helmValues(c, q)
 	if err != nil {
-		return argocd.Rendered{}, err
+		return nil, err
 	}
 	merged, err := values.Merge()
 	if err != nil {
-		return argocd.Rendered{}, err
+		return nil, err
 	}
 	out, err := r.template(ctx, helm.Request{
 		Chart:       c,
@@ -43,16 +43,14 @@ func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (argocd.R
 		APIVersions: q.APIVersions,
 		IncludeCRDs: !q.SkipCRDs, SkipTests: q.SkipTests, SkipSchemaValidation: q.SkipSchemaValidation,
 	})
-	if q.Chart == "" {
-		for i := range out.Objects {
-			out.Objects[i].Origin.File = r.prefix(q.Tree) + out.Objects[i].Origin.File
-		}
+	if err != nil || q.Chart != "" {
+		return out, err
 	}
-	return out, err
+	return r.rendered(q.Tree, out), nil
 }
 
 // template completes a request and renders it like the "helm template" that Argo CD bundles.
-func (r *argoRenderer) template(ctx context.Context, q helm.Request) (argocd.Rendered, error) {
+func (r *argoRenderer) template(ctx context.Context, q helm.Request) (*render.Result, error) {
 	kinds := r.tool.kinds(r.unit)
 	r.tool.current.asks, r.tool.current.kinds = r.tool.current.asks || q.Chart.Mentions("APIVersions"), kinds
 	q.OnlyAPIVersions = len(q.APIVersions) > 0
@@ -64,10 +62,10 @@ func (r *argoRenderer) template(ctx context.Context, q helm.Request) (argocd.Ren
 	q.Command, q.Hooks, q.Helm3 = true, helm.HooksOfSync, !r.tool.settings.Release.Has(releases.ArgoHelm4)
 	result, err := r.charts.renderOnce(ctx, q)
 	if err != nil {
-		return argocd.Rendered{}, err
+		return nil, err
 	}
 	unsteady(result, q.Chart)
-	out := argocd.Rendered{Objects: result.Objects, Warnings: result.Warnings}
+	out := &render.Result{Objects: result.Objects, Warnings: result.Warnings}
 	for _, l := range result.LeftOut {
 		out.Warnings = append(out.Warnings, manifests.Warningf("%s: %s (%s) is skipped: %s", r.unit, l.ID, l.Origin, l.Reason))
 	}

@@ -50,8 +50,11 @@ func (r *argoRenderer) inflate(
 		Chart: c, ReleaseName: release, Namespace: cmp.Or(h.Namespace, "default"), Unplaced: true, Values: values,
 		IncludeCRDs: h.IncludeCRDs, SkipTests: h.SkipTests, APIVersions: h.ApiVersions, KubeVersion: cmp.Or(h.KubeVersion, q.KubeVersion),
 	})
+	if err != nil {
+		return nil, nil, err
+	}
 	skipped := func(o manifests.Object) bool { return h.SkipHooks && o.GetAnnotations()["helm.sh/hook"] != "" }
-	return slices.DeleteFunc(out.Objects, skipped), out.Warnings, err
+	return slices.DeleteFunc(out.Objects, skipped), out.Warnings, nil
 }
 
 // inflate renders a chart for the kustomization of a state path, like kustomize build

@@ -111,33 +111,33 @@ func (r *argoRenderer) prefix(t argocd.Tree) string {
 	return fmt.Sprintf("%s@%.12s:", t.URL, t.Commit)
 }
 
-func (r *argoRenderer) rendered(t argocd.Tree, result *render.Result) argocd.Rendered {
+func (r *argoRenderer) rendered(t argocd.Tree, result *render.Result) *render.Result {
 	prefix := r.prefix(t)
 	for i := range result.Objects {
 		result.Objects[i].Origin.File = prefix + result.Objects[i].Origin.File
 	}
-	return argocd.Rendered{Objects: result.Objects, Warnings: result.Warnings}
+	return result
 }
 
 // Files implements argocd.Renderer.
-func (r *argoRenderer) Files(ctx context.Context, q argocd.FilesRequest) (argocd.Rendered, error) {
+func (r *argoRenderer) Files(ctx context.Context, q argocd.FilesRequest) (*render.Result, error) {
 	target := r.target(q.Tree, ".")
 	if len(q.Programs) > 0 {
 		evaluated, err := jsonnet.Evaluate(ctx, q.Tree.FS, q.Programs, q.Jsonnet)
 		if err != nil {
-			return argocd.Rendered{}, err
+			return nil, err
 		}
 		target.Files = tree.Over(q.Tree.FS, evaluated)
 	}
 	result, err := render.Files(ctx, target, q.Files, r.inner)
 	if err != nil {
-		return argocd.Rendered{}, err
+		return nil, err
 	}
 	return r.rendered(q.Tree, result), nil
 }
 
 // Kustomize implements argocd.Renderer.
-func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest) (argocd.Rendered, error) {
+func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest) (*render.Result, error) {
 	target, inner := r.target(q.Tree, q.Path), r.inner
 	target.Files = tree.Over(q.Tree.FS, q.Overlay)
 	if release := r.tool.settings.Release; releases.ArgoHasNewKustomize(release) {
@@ -152,16 +152,16 @@ func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest)
 	}
 	result, err := render.Kustomization(ctx, target, render.Changes{}, inner)
 	if skipped := (*skippedError)(nil); errors.As(err, &skipped) {
-		return argocd.Rendered{}, fmt.Errorf("%w: %w", argocd.ErrUnavailable, err)
+		return nil, fmt.Errorf("%w: %w", argocd.ErrUnavailable, err)
 	}
 	switch {
 	case errors.Is(err, render.ErrProgram) && !q.EnableHelm:
-		return argocd.Rendered{}, fmt.Errorf("%w: %w (to render charts, add --enable-helm to kustomize.buildOptions of argocd-cm)",
+		return nil, fmt.Errorf("%w: %w (to render charts, add --enable-helm to kustomize.buildOptions of argocd-cm)",
 			argocd.ErrUnavailable, err)
 	case errors.Is(err, render.ErrProgram):
-		return argocd.Rendered{}, fmt.Errorf("%w: %w", argocd.ErrUnavailable, err)
+		return nil, fmt.Errorf("%w: %w", argocd.ErrUnavailable, err)
 	case err != nil:
-		return argocd.Rendered{}, err
+		return nil, err
 	}
 	return r.rendered(q.Tree, result), nil
 }

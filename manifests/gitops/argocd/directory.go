@@ -20,19 +20,19 @@ import (
 var skipMarker = []byte("+argocd:skip-file-rendering")
 
 // directory renders plain manifests and Jsonnet from a directory.
-func (j *sourceJob) directory(ctx context.Context) (Rendered, error) {
+func (j *sourceJob) directory(ctx context.Context) (*render.Result, error) {
 	o := cmp.Or(j.source.Directory, &directoryOptions{})
 	if j.linked() {
 		j.warn("%s is a symbolic link, in which Argo CD finds no manifests: use the directory itself", j.source.describe())
-		return Rendered{}, nil
+		return &render.Result{}, nil
 	}
 	files, err := j.manifests(o)
 	if err != nil {
-		return Rendered{}, err
+		return nil, err
 	}
 	if len(files) == 0 {
 		j.warn("%s has no manifests", j.source.describe())
-		return Rendered{}, nil
+		return &render.Result{}, nil
 	}
 	q := FilesRequest{
 		Tree:     j.tree,
@@ -41,7 +41,7 @@ func (j *sourceJob) directory(ctx context.Context) (Rendered, error) {
 	}
 	if len(q.Programs) > 0 {
 		if q.Jsonnet, err = j.jsonnet(o.Jsonnet); err != nil {
-			return Rendered{}, err
+			return nil, err
 		}
 	}
 	return j.renderer.Files(ctx, q)

@@ -14,10 +14,11 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // helm renders a chart from the Git repository or from a chart repository.
-func (j *sourceJob) helm(ctx context.Context) (Rendered, error) {
+func (j *sourceJob) helm(ctx context.Context) (*render.Result, error) {
 	o := cmp.Or(j.source.Helm, &helmOptions{})
 	request := HelmRequest{
 		// Templates see helm.namespace. Objects go to the namespace of the destination.
@@ -33,10 +34,10 @@ func (j *sourceJob) helm(ctx context.Context) (Rendered, error) {
 	}
 	var err error
 	if request.Values, err = j.values(ctx, o); err != nil {
-		return Rendered{}, err
+		return nil, err
 	}
 	if request.Parameters, err = j.parameters(ctx, o); err != nil {
-		return Rendered{}, err
+		return nil, err
 	}
 	return j.renderer.Helm(ctx, request)
 }

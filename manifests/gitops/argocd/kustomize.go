@@ -22,7 +22,7 @@ import (
 )
 
 // kustomize builds the directory with the changes that the definition makes to its kustomization.
-func (j *sourceJob) kustomize(ctx context.Context) (Rendered, error) {
+func (j *sourceJob) kustomize(ctx context.Context) (*render.Result, error) {
 	o := cmp.Or(j.source.Kustomize, &kustomizeOptions{})
 	request := KustomizeRequest{
 		Tree: j.tree, Path: j.dir, KubeVersion: plainVersion(o.KubeVersion), APIVersions: o.APIVersions,
@@ -30,7 +30,7 @@ func (j *sourceJob) kustomize(ctx context.Context) (Rendered, error) {
 	}
 	file := render.KustomizationIn(j.tree.FS, j.dir)
 	if file == "" {
-		return Rendered{}, fmt.Errorf("directory %s has no kustomization.yaml: add one, or remove kustomize from the source", j.dir)
+		return nil, fmt.Errorf("directory %s has no kustomization.yaml: add one, or remove kustomize from the source", j.dir)
 	}
 	if o.Version != "" {
 		j.warn("asks for kustomize version %q, but Refloat uses its built-in version", cut(o.Version))
@@ -38,7 +38,7 @@ func (j *sourceJob) kustomize(ctx context.Context) (Rendered, error) {
 	edit := &kustomizeEdit{job: j, options: o}
 	changed, err := edit.run(file)
 	if err != nil {
-		return Rendered{}, err
+		return nil, err
 	}
 	if changed != nil {
 		request.Overlay = map[string][]byte{file: changed}

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -50,9 +51,9 @@ func (r *repository) Tree(_ context.Context, q TreeRequest) (Tree, error) {
 	return Tree{FS: tree, URL: url, Commit: commit}, nil
 }
 
-func (r *repository) Files(_ context.Context, q FilesRequest) (Rendered, error) {
+func (r *repository) Files(_ context.Context, q FilesRequest) (*render.Result, error) {
 	r.files = append(r.files, q)
-	var out Rendered
+	out := &render.Result{}
 	for _, name := range q.Files {
 		data, err := q.Tree.FS.(fstest.MapFS).ReadFile(name)
 		if err != nil {
@@ -63,14 +64,14 @@ func (r *repository) Files(_ context.Context, q FilesRequest) (Rendered, error) 
 	return out, nil
 }
 
-func (r *repository) Kustomize(_ context.Context, q KustomizeRequest) (Rendered, error) {
+func (r *repository) Kustomize(_ context.Context, q KustomizeRequest) (*render.Result, error) {
 	r.kustomize = append(r.kustomize, q)
-	return Rendered{Objects: parseAll("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: built}\n", q.Path+"/kustomization.yaml")}, nil
+	return &render.Result{Objects: parseAll("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: built}\n", q.Path+"/kustomization.yaml")}, nil
 }
 
-func (r *repository) Helm(_ context.Context, q HelmRequest) (Rendered, error) {
+func (r *repository) Helm(_ context.Context, q HelmRequest) (*render.Result, error) {
 	r.helm = append(r.helm, q)
-	return Rendered{Objects: parseAll("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: "+q.Release+"}\n", "chart")}, nil
+	return &render.Result{Objects: parseAll("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: "+q.Release+"}\n", "chart")}, nil
 }
 
 // parseAll reads documents and sets their line, from 1.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"io/fs"
 
-	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/jsonnet"
 )
 
@@ -15,17 +15,17 @@ import (
 var ErrUnavailable = errors.New("not available")
 
 // Renderer turns sources into objects. It limits what it reads and renders. The Origin of each
-// object names the file that it came from.
+// object names the file that it came from. Lists are expanded. Objects of unknown scope keep the namespace from the files.
 type Renderer interface {
 	// Tree opens a repository at the revision that a definition names. For branches of the rebuilt
 	// repository it returns the pinned commit.
 	Tree(ctx context.Context, r TreeRequest) (Tree, error)
 	// Files renders plain manifests and Jsonnet.
-	Files(ctx context.Context, r FilesRequest) (Rendered, error)
+	Files(ctx context.Context, r FilesRequest) (*render.Result, error)
 	// Kustomize builds a directory.
-	Kustomize(ctx context.Context, r KustomizeRequest) (Rendered, error)
+	Kustomize(ctx context.Context, r KustomizeRequest) (*render.Result, error)
 	// Helm renders the templates of a chart. Hooks and tests keep their annotations.
-	Helm(ctx context.Context, r HelmRequest) (Rendered, error)
+	Helm(ctx context.Context, r HelmRequest) (*render.Result, error)
 }
 
 // TreeRequest is a request for a repository.
@@ -47,13 +47,6 @@ type Tree struct {
 	Commit string
 	// UsesCommit is called when the hash of the commit becomes an input of the rendering. It may be nil.
 	UsesCommit func()
-}
-
-// Rendered contains rendered objects. Lists are expanded. Objects of unknown scope keep the
-// namespace from the files.
-type Rendered struct {
-	Objects  []manifests.Object
-	Warnings []manifests.Warning
 }
 
 // FilesRequest is a request to render manifests, one file at a time.

@@ -49,12 +49,7 @@ func (r *reading) warn(format string, args ...any) {
 }
 
 // where returns the object and its location for messages.
-func where(o manifests.Object) string {
-	if at := o.Origin.String(); at != "" {
-		return fmt.Sprintf("%s (%s)", o.ID(), at)
-	}
-	return o.ID().String()
-}
+func where(o manifests.Object) string { return o.Origin.Describe(o.ID().String()) }
 
 // wave reads the sync wave, or the weight of a Helm hook. Argo CD also reads the weight of objects
 // that are not hooks.

@@ -132,9 +132,9 @@ type sourceJob struct {
 	revision string
 }
 
-func (j *sourceJob) run(ctx context.Context) (Rendered, error) {
+func (j *sourceJob) run(ctx context.Context) (*render.Result, error) {
 	if j.source.RepoURL == "" {
-		return Rendered{}, errors.New("repoURL is missing")
+		return nil, errors.New("repoURL is missing")
 	}
 	if j.source.Chart != "" {
 		j.revision = j.source.TargetRevision
@@ -149,22 +149,22 @@ func (j *sourceJob) run(ctx context.Context) (Rendered, error) {
 		Top:       path.Clean("./"+j.source.Path) == ".",
 	}
 	if j.tree, err = j.renderer.Tree(ctx, request); err != nil {
-		return Rendered{}, err
+		return nil, err
 	}
 	j.revision = j.tree.Commit
 	if j.dir, err = inside(".", j.source.Path); err != nil {
-		return Rendered{}, err
+		return nil, err
 	}
 	info, err := fs.Stat(j.tree.FS, j.dir)
 	if err != nil || !info.IsDir() {
-		return Rendered{}, j.source.absent()
+		return nil, j.source.absent()
 	}
 	if err := j.overrides(); err != nil {
-		return Rendered{}, err
+		return nil, err
 	}
 	kind, err := j.kind()
 	if err != nil {
-		return Rendered{}, err
+		return nil, err
 	}
 	switch kind {
 	case "helm":
@@ -172,7 +172,7 @@ func (j *sourceJob) run(ctx context.Context) (Rendered, error) {
 	case "kustomize":
 		return j.kustomize(ctx)
 	case "plugin":
-		return Rendered{}, leaveOut("it needs a config management plugin, which is %w", manifests.Unsupported)
+		return nil, leaveOut("it needs a config management plugin, which is %w", manifests.Unsupported)
 	}
 	return j.directory(ctx)
 }
