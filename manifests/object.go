@@ -98,6 +98,12 @@ func (o Origin) Describe(name string) string {
 	return name
 }
 
+// In returns the same place for another unit.
+func (o Origin) In(unit string) Origin {
+	o.Unit = unit
+	return o
+}
+
 // ParseOrigin reverses Origin.String.
 func ParseOrigin(text string) Origin {
 	if i := strings.LastIndex(text, ":"); i >= 0 {

@@ -87,9 +87,9 @@ func stillEncrypted(o manifests.Object, c ciphertext) error {
 	if c.file {
 		fix = "add the key to spec.bootstrapSecrets of the plan and, for Flux, set spec.decryption"
 	}
-	return &render.InputError{File: o.Origin.File, Line: o.Origin.Line, Message: fmt.Sprintf(
+	return render.ErrorAt(o.Origin, nil,
 		"%s cannot be applied, because %s is still encrypted with SOPS: %s; if a program decrypts it, annotate the object with %s: disabled",
-		o.ID(), sops.Printable(c.field), fix, sops.Switch)}
+		o.ID(), sops.Printable(c.field), fix, sops.Switch)
 }
 
 // leftEncrypted returns the fault of a decrypted object that still has an encrypted value; nil if

@@ -67,7 +67,7 @@ func namespacesOf(u manifests.Unit) (all []manifests.Object) {
 		if id.GroupKind().String() == "Namespace" && !strings.Contains(id.Name, "$") {
 			all = append(all, manifests.Object{
 				Unstructured: render.NewNamespace(id.Name),
-				Origin:       manifests.Origin{Unit: u.Name, File: u.Origin.File, Line: u.Origin.Line},
+				Origin:       u.Origin.In(u.Name),
 			})
 		}
 	}

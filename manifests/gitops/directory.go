@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -45,7 +46,7 @@ func renderChart(
 ) (*render.Result, error) {
 	made, err := charts.Render(ctx, directoryRequest(snap, dir, release, o.DefaultNamespace))
 	if err != nil {
-		return nil, &render.InputError{File: dir, Message: err.Error(), Err: err}
+		return nil, errorAt(manifests.Origin{File: dir}, err)
 	}
 	result := &render.Result{Warnings: made.Warnings}
 	for _, each := range made.Objects {

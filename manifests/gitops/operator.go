@@ -133,7 +133,7 @@ func synced(def manifests.Object, api, kind, name string, spec map[string]any) m
 	u.SetNamespace(def.GetNamespace())
 	// The object has no unit as its origin. The synced path often contains the FluxInstance itself
 	// and must not wait for what the FluxInstance waits for.
-	return manifests.Object{Unstructured: u, Origin: manifests.Origin{File: def.Origin.File, Line: def.Origin.Line}}
+	return manifests.Object{Unstructured: u, Origin: def.Origin.In("")}
 }
 
 // patched applies the patches for the synced objects. Most patches are for the controllers, which

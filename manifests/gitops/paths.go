@@ -101,7 +101,7 @@ func release(ctx context.Context, snap *source.Snapshot, statePath, namespace st
 	}
 	made, err := charts.Render(ctx, request)
 	if err != nil {
-		return &render.InputError{File: dir, Message: err.Error(), Err: err}
+		return errorAt(manifests.Origin{File: dir}, err)
 	}
 	if len(made.CRDs)+len(made.Objects) == 0 {
 		return &render.InputError{File: dir, Message: "the chart renders no objects; check its values"}
@@ -109,7 +109,7 @@ func release(ctx context.Context, snap *source.Snapshot, statePath, namespace st
 	// A client-side upgrade works with Helm 3 and 4, and has no conflict with the field manager of Refloat.
 	installed, err := made.Release(request, false)
 	if err != nil {
-		return &render.InputError{File: dir, Message: err.Error(), Err: err}
+		return errorAt(manifests.Origin{File: dir}, err)
 	}
 	charts.ofPaths[dir] = Handover{Unit: dir, Release: installed, StorageNamespace: namespace}
 	all.Objects = append(append(all.Objects, made.CRDs...), made.Objects...)

@@ -251,7 +251,7 @@ func (spec resourceSetSpec) kept(def manifests.Object, unit string, all []manife
 		seen[id] = true
 		render.SetMetadata(o, map[string]string{ownerName: def.GetName(), ownerNamespace: def.GetNamespace()}, nil)
 		render.SetMetadata(o, spec.CommonMetadata.Labels, spec.CommonMetadata.Annotations)
-		o.Origin = manifests.Origin{Unit: unit, File: def.Origin.File, Line: def.Origin.Line}
+		o.Origin = def.Origin.In(unit)
 		out = append(out, o)
 	}
 	return out

@@ -234,7 +234,7 @@ func (d *driver) located(a *attempt) error {
 
 // errorAt adds a location to an error.
 func errorAt(at manifests.Origin, err error) error {
-	return &render.InputError{File: at.File, Line: at.Line, Message: err.Error(), Err: err}
+	return render.ErrorAt(at, err, "%v", err)
 }
 
 // unmade returns the error for a definition whose tool is not on the cluster.
@@ -244,7 +244,7 @@ func (d *driver) unmade(id manifests.ID, at manifests.Origin, reason error) erro
 	if d.options.Mode != Lint {
 		return err
 	}
-	return &render.InputError{File: at.File, Line: at.Line, Message: strings.TrimPrefix(err.Error(), at.String()+": "), Err: render.ErrUnmade}
+	return render.ErrorAt(at, render.ErrUnmade, "%s", strings.TrimPrefix(err.Error(), at.String()+": "))
 }
 
 // causes removes definitions that wait for input if other definitions are invalid. The invalid ones

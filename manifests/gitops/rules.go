@@ -2,7 +2,6 @@ package gitops
 
 import (
 	"regexp"
-	"strconv"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
@@ -40,15 +39,14 @@ func invalidRules(objects []manifests.Object) []error {
 }
 
 // placed matches the location at the end of a rule's description.
-var placed = regexp.MustCompile(`([^\s()]+):(\d+)\)?$`)
+var placed = regexp.MustCompile(`([^\s()]+:\d+)\)?$`)
 
 // ruleError returns an error at the location of the rule. It names the first object that uses the
 // rule.
 func ruleError(o manifests.Object, from string, err error) error {
-	fault := &render.InputError{File: o.Origin.File, Line: o.Origin.Line, Message: err.Error() + "; used for " + o.ID().String(), Err: err}
+	at := o.Origin
 	if m := placed.FindStringSubmatch(from); m != nil {
-		fault.File = m[1]
-		fault.Line, _ = strconv.Atoi(m[2])
+		at = manifests.ParseOrigin(m[1])
 	}
-	return fault
+	return render.ErrorAt(at, err, "%v; used for %s", err, o.ID())
 }

@@ -25,8 +25,8 @@ func ruled(objects []manifests.Object, commit string) (warnings []string, err er
 		o.Rules = rules
 		argocd.NameHook(*o, rules, commit)
 		if o.GetName() == "" && (rules == nil || rules.Write != manifests.WriteNever) {
-			faults = append(faults, &render.InputError{File: o.Origin.File, Line: o.Origin.Line, Message: fmt.Sprintf(
-				"%s has generateName, so its name would change each time: give it a fixed name", o.GetKind())})
+			faults = append(faults, render.ErrorAt(o.Origin, nil,
+				"%s has generateName, so its name would change each time: give it a fixed name", o.GetKind()))
 		}
 	}
 	if len(faults) > 0 {
@@ -46,7 +46,7 @@ func twice(objects []manifests.Object) error {
 			if o.IsHook() && o.Origin.Unit == first.Origin.Unit {
 				message = fmt.Sprintf("%s gets the same name as the one at %s: use different prefixes in generateName", id, first.Origin)
 			}
-			faults = append(faults, &render.InputError{File: o.Origin.File, Line: o.Origin.Line, Message: message, Err: render.ErrDuplicate})
+			faults = append(faults, render.ErrorAt(o.Origin, render.ErrDuplicate, "%s", message))
 			continue
 		}
 		seen[id] = o

@@ -244,8 +244,7 @@ func sorted(all []*planned, byName map[string]*planned) ([]*planned, error) {
 			return nil
 		case open:
 			names := append(path[slices.Index(path, p.Name):], p.Name)
-			message := fmt.Sprintf("units wait for each other in a cycle: %s; remove one dependency", chain(names))
-			return &render.InputError{File: p.Origin.File, Line: p.Origin.Line, Message: message, Err: render.ErrCycle}
+			return render.ErrorAt(p.Origin, render.ErrCycle, "units wait for each other in a cycle: %s; remove one dependency", chain(names))
 		}
 		mark[p.Name] = open
 		path = append(path, p.Name)

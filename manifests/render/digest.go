@@ -42,10 +42,9 @@ func (r *renderer) deduplicate(all []manifests.Object) ([]manifests.Object, erro
 			return nil, err
 		}
 		if !same {
-			fault := inputErrorf(k.obj.Origin.File, k.obj.Origin.Line,
+			fault := ErrorAt(k.obj.Origin, ErrDuplicate,
 				"%s is defined twice with different content, at %s and at %s: keep one, or use a path that contains only one",
 				k.id, r.location(first), r.location(k.obj))
-			fault.Err = ErrDuplicate
 			faults = append(faults, fault)
 			continue
 		}
@@ -67,7 +66,7 @@ func equal(a, b manifests.Object) (bool, error) {
 func canonical(o manifests.Object) ([]byte, error) {
 	text, err := json.Marshal(o.Object)
 	if err != nil {
-		return nil, inputErrorf(o.Origin.File, o.Origin.Line, "%s cannot be written as JSON: %v", o.ID(), err)
+		return nil, ErrorAt(o.Origin, nil, "%s cannot be written as JSON: %v", o.ID(), err)
 	}
 	return text, nil
 }

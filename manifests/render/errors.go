@@ -132,3 +132,8 @@ func PathCause(err error) error {
 	}
 	return err
 }
+
+// ErrorAt returns an InputError about a place in the repository. cause may be nil.
+func ErrorAt(at manifests.Origin, cause error, format string, args ...any) error {
+	return &InputError{File: at.File, Line: at.Line, Message: fmt.Sprintf(format, args...), Err: cause}
+}

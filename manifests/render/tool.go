@@ -147,7 +147,7 @@ func Patched(ctx context.Context, unit string, objects []manifests.Object, c Cha
 	for i, object := range objects {
 		text, err := written(object)
 		if err != nil {
-			return nil, inputErrorf(object.Origin.File, object.Origin.Line, "%s cannot be written as JSON: %v", object.ID(), err)
+			return nil, ErrorAt(object.Origin, nil, "%s cannot be written as JSON: %v", object.ID(), err)
 		}
 		name := fmt.Sprintf("%08d.yaml", i)
 		files[name], known[name] = text, object

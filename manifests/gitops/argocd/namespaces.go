@@ -24,7 +24,7 @@ func (x *expansion) namespace() *manifests.Object {
 	}
 	o := manifests.Object{
 		Unstructured: render.NewNamespace(name),
-		Origin:       manifests.Origin{Unit: x.unit, File: x.object.Origin.File, Line: x.object.Origin.Line},
+		Origin:       x.object.Origin.In(x.unit),
 		Rules:        &manifests.Rules{Manager: Manager, Phase: manifests.PhaseBefore, Write: manifests.WriteCreate},
 	}
 	if m := policy.ManagedNamespaceMetadata; m != nil {

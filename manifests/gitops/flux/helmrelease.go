@@ -301,7 +301,7 @@ func (r *reader) namespace(name string) manifests.Object {
 			"apiVersion": "v1", "kind": "Namespace",
 			"metadata": map[string]any{"name": name, "labels": map[string]any{"name": name}},
 		}},
-		Origin: manifests.Origin{Unit: r.unit, File: r.def.Origin.File, Line: r.def.Origin.Line},
+		Origin: r.def.Origin.In(r.unit),
 		Rules:  &manifests.Rules{Manager: helmManager},
 	}
 }
