@@ -157,10 +157,13 @@ func (n *planner) widen() {
 		}
 		byDefinition[p.def] = p
 	}
-	declared := map[string][]manifests.Dependency{}
+	declared := map[string][]string{}
 	for _, p := range n.all {
-		declared[p.Name] = p.After
+		for _, dep := range p.After {
+			declared[p.Name] = append(declared[p.Name], dep.Unit)
+		}
 	}
+	waitsFor := func(unit string) []string { return declared[unit] }
 	for _, p := range n.all {
 		has := map[string]bool{p.Name: true}
 		queue := slices.Clone(p.After)
@@ -175,7 +178,7 @@ func (n *planner) widen() {
 					continue
 				}
 				has[behind.Name] = true
-				if reaches(behind.Name, p.Name, declared) {
+				if manifests.Reachable(declared[behind.Name], waitsFor)[p.Name] {
 					n.warn(fmt.Sprintf("%s: %s waits for %s, which includes %s, which waits for the first: on the cluster, they would wait forever",
 						p.Origin, p.Name, dep.Unit, behind.Name))
 					continue
@@ -206,26 +209,6 @@ func includes(p *planned, children map[string][]*planned, byDefinition map[manif
 		}
 	}
 	return all
-}
-
-// reaches reports whether the declared dependencies make one unit wait for another.
-func reaches(from, to string, after map[string][]manifests.Dependency) bool {
-	seen := map[string]bool{}
-	queue := []string{from}
-	for len(queue) > 0 {
-		at := queue[0]
-		queue = queue[1:]
-		for _, dep := range after[at] {
-			if dep.Unit == to {
-				return true
-			}
-			if !seen[dep.Unit] {
-				seen[dep.Unit] = true
-				queue = append(queue, dep.Unit)
-			}
-		}
-	}
-	return false
 }
 
 // sorted puts units after those that they wait for and otherwise keeps their order.

@@ -13,23 +13,17 @@ import (
 
 // cutOff returns the sources that Flux does not fetch, and all objects of Flux that wait for one of them.
 func (l live) cutOff() map[manifests.ID]bool {
-	var queue []manifests.ID
+	var unfetched []manifests.ID
 	for id, u := range l {
 		if id.Group == sourceGroup && isNotFetched(u) {
-			queue = append(queue, id)
+			unfetched = append(unfetched, id)
 		}
 	}
-	if len(queue) == 0 {
+	if len(unfetched) == 0 {
 		return nil
 	}
-	waiting, all := l.waiting(), map[manifests.ID]bool{}
-	for ; len(queue) > 0; queue = queue[1:] {
-		if id := queue[0]; !all[id] {
-			all[id] = true
-			queue = append(queue, waiting[id]...)
-		}
-	}
-	return all
+	waiting := l.waiting()
+	return manifests.Reachable(unfetched, func(id manifests.ID) []manifests.ID { return waiting[id] })
 }
 
 // isNotFetched includes a source that the repository suspends, because it gets no artifact on a new cluster.

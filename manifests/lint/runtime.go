@@ -115,16 +115,14 @@ func precedes(c *checker, crd, it *item) bool {
 		second, _ := placed(it)
 		return !second.before(first)
 	}
-	before := []string{it.Origin.Unit}
-	for i := 0; i < len(before); i++ {
-		unit := units[before[i]]
-		delete(units, before[i])
-		for _, d := range unit.After {
-			before = append(before, d.Unit)
+	before := manifests.Reachable([]string{it.Origin.Unit}, func(name string) (earlier []string) {
+		for _, d := range units[name].After {
+			earlier = append(earlier, d.Unit)
 		}
-		if definition := c.Get(unit.Definition); definition != nil {
-			before = append(before, definition.Origin.Unit)
+		if definition := c.Get(units[name].Definition); definition != nil {
+			earlier = append(earlier, definition.Origin.Unit)
 		}
-	}
-	return slices.Contains(before, crd.Origin.Unit) || units[crd.Origin.Unit].Definition.Name == ""
+		return earlier
+	})
+	return before[crd.Origin.Unit] || units[crd.Origin.Unit].Definition.Name == ""
 }

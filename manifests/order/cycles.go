@@ -1,5 +1,7 @@
 package order
 
+import "github.com/refloat-dev/refloat/manifests"
+
 // partition contains the strongly connected components of a graph.
 type partition struct {
 	id   []int // component of each node
@@ -154,22 +156,10 @@ func predecessors(nodes int, links []link) [][]int {
 
 // ancestors returns the direct and indirect dependencies of a node.
 func ancestors(node int, before [][]int) map[int]bool {
-	seen := map[int]bool{}
-	queue := []int{node}
-	for len(queue) > 0 {
-		n := queue[0]
-		queue = queue[1:]
-		if n >= len(before) {
-			continue
-		}
-		for _, p := range before[n] {
-			if !seen[p] {
-				seen[p] = true
-				queue = append(queue, p)
-			}
-		}
+	if node >= len(before) { // a barrier that was added later
+		return nil
 	}
-	return seen
+	return manifests.Reachable(before[node], func(n int) []int { return before[n] })
 }
 
 // among returns the nodes of a list that come before a node.

@@ -311,21 +311,11 @@ func (o *declaredOrder) handedLast() {
 	if len(o.whole) == 0 {
 		return
 	}
-	links := o.graph.with(o.graph.strong, handover)
-	out := adjacency(o.graph.nodes(), links)
-	behind := make([]bool, o.graph.nodes())
-	queue := slices.Clone(o.whole)
-	for len(queue) > 0 {
-		n := queue[0]
-		queue = queue[1:]
-		if behind[n] {
-			continue
-		}
-		behind[n] = true
-		for _, k := range out[n] {
-			queue = append(queue, links[k].to)
-		}
+	after := make([][]int, o.graph.nodes())
+	for _, l := range o.graph.with(o.graph.strong, handover) {
+		after[l.from] = append(after[l.from], l.to)
 	}
+	behind := manifests.Reachable(o.whole, func(n int) []int { return after[n] })
 	var rest []int
 	for i := range o.Items {
 		if !behind[i] && !o.graph.late[i] {
