@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
@@ -81,9 +82,9 @@ func newScheduler(g *order.Graph) (*scheduler, error) {
 // their part. A ConfigMap, for example, is ready when it is written. Most custom resources
 // behave like the kinds in this list.
 var settling = map[schema.GroupKind]bool{
-	{Kind: "Pod"}: true, {Kind: "ReplicationController"}: true, {Kind: "PersistentVolumeClaim"}: true,
-	{Group: "apps", Kind: "Deployment"}: true, {Group: "apps", Kind: "ReplicaSet"}: true, {Group: "apps", Kind: "StatefulSet"}: true,
-	{Group: "apps", Kind: "DaemonSet"}: true, {Group: "batch", Kind: "Job"}: true,
+	{Kind: "Pod"}: true, {Kind: "ReplicationController"}: true, index.Claim: true,
+	index.Deployment: true, {Group: "apps", Kind: "ReplicaSet"}: true, index.StatefulSet: true,
+	{Group: "apps", Kind: "DaemonSet"}: true, index.Job: true,
 }
 
 // settles returns the cost until an object is ready after its write. Slow objects start early

@@ -42,7 +42,7 @@ func Desired(u *unstructured.Unstructured, r Resource) map[string]any {
 	switch r.GroupVersionKind().GroupKind() {
 	case schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}:
 		dropPlaceholder(out)
-	case schema.GroupKind{Kind: "Secret"}:
+	case Secret:
 		encodeStringData(out)
 	case schema.GroupKind{Group: "rbac.authorization.k8s.io", Kind: "ClusterRole"}:
 		// A controller fills in the rules of this role. Applying the empty list from the

@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
@@ -65,7 +66,7 @@ func admissionGuards(d *draft) []manifests.Object {
 	expression := "!has(object.spec.type) || object.spec.type != 'LoadBalancer'"
 	var names []string
 	for _, o := range d.objects {
-		if id := o.ID(); id.Kind == "Service" && id.Group == "" && d.o.Keeps(id) && nested.String(o.Object, "spec", "type") == "LoadBalancer" {
+		if id := o.ID(); id.GroupKind() == index.Service && d.o.Keeps(id) && nested.String(o.Object, "spec", "type") == "LoadBalancer" {
 			names = append(names, fmt.Sprintf("'%s/%s'", id.Namespace, id.Name))
 		}
 	}
@@ -163,7 +164,7 @@ func namespaces(d *draft) []string {
 		if d.gone[i] {
 			continue
 		}
-		if id := o.ID(); id.Kind == "Namespace" && id.Group == "" {
+		if id := o.ID(); id.GroupKind() == index.Namespace {
 			out = append(out, id.Name)
 		} else if id.Namespace != "" {
 			out = append(out, id.Namespace)

@@ -14,8 +14,8 @@ import (
 // builtInRules are the rules for the standard kinds of Kubernetes. They are code so that no file of a user
 // can replace them. The rules for other kinds are data in package kinds.
 var builtInRules = map[schema.GroupKind]func(d *draft, i int){
-	index.Service:       service,
-	{Kind: "ConfigMap"}: monitoringConfig,
+	index.Service:   service,
+	index.ConfigMap: monitoringConfig,
 
 	index.NetworkPolicy:                    networkPolicy,
 	index.Ingress:                          ingress,

@@ -287,7 +287,7 @@ func (t *triage) accounts() {
 	}
 	for i, o := range t.objects {
 		id := o.ID()
-		if id.Kind != "ServiceAccount" || id.Group != "" || needed[id] || t.o.Keeps(id) {
+		if id.GroupKind() != index.ServiceAccount || needed[id] || t.o.Keeps(id) {
 			continue
 		}
 		for _, key := range identities {
@@ -345,7 +345,7 @@ func (t *triage) deadServices() map[manifests.ID]string {
 	for _, o := range t.objects {
 		id := o.ID()
 		selector := nested.StringMap(o.Object, "spec", "selector")
-		if id.Kind != "Service" || id.Group != "" || len(selector) == 0 {
+		if id.GroupKind() != index.Service || len(selector) == 0 {
 			continue
 		}
 		by, alive := "", false

@@ -79,13 +79,10 @@ func newBasis(version string) *basis {
 
 func (*argoTool) name() string { return "Argo CD" }
 
-func (*argoTool) owns(gk schema.GroupKind) bool {
-	definitions := []string{argocd.KindApplication, argocd.KindApplicationSet, argocd.KindAppProject}
-	return gk.Group == argocd.Group && slices.Contains(definitions, gk.Kind)
-}
+func (t *argoTool) owns(gk schema.GroupKind) bool { return t.defines(gk) || gk == index.AppProject }
 
 func (*argoTool) defines(gk schema.GroupKind) bool {
-	return gk.Group == argocd.Group && (gk.Kind == argocd.KindApplication || gk.Kind == argocd.KindApplicationSet)
+	return gk == index.Application || gk == index.ApplicationSet
 }
 
 func (t *argoTool) set(s *argocd.Settings) {
@@ -108,7 +105,6 @@ func (t *argoTool) begin(s *state) {
 	settings, warnings := argocd.ReadSettings(objects)
 	t.settingWarnings, settings.Namespace, settings.Release = warnings, home, release
 	// If Argo CD is installed from outside, its options are unknown. A user whose kustomizations have charts has this one.
-	isSettings := func(o manifests.Object) bool { return o.GetName() == argocd.SettingsName }
 	if t.renderer.options.Mode.skips() && !slices.ContainsFunc(objects, isSettings) {
 		settings.EnableHelm = true
 	}
@@ -129,25 +125,18 @@ func (t *argoTool) home(s *state) string {
 		return t.options.Namespace
 	}
 	const usual = "argocd"
-	named := func(names ...string) func(manifests.Object) bool {
-		return func(o manifests.Object) bool { return slices.Contains(names, o.GetName()) }
-	}
 	likely := func(o manifests.Object) bool { return argoNamespace.MatchString(o.GetNamespace()) }
 	for _, sign := range []struct {
-		kind string
+		kind schema.GroupKind
 		is   func(manifests.Object) bool
 	}{
-		{"ConfigMap", named(argocd.SettingsName)}, {argocd.KindAppProject, nil},
-		{"Secret", func(o manifests.Object) bool { return o.GetLabels()[secretType] != "" }},
-		{argocd.KindApplicationSet, likely}, {argocd.KindApplication, likely},
+		{index.ConfigMap, isSettings}, {index.AppProject, nil},
+		{index.Secret, func(o manifests.Object) bool { return o.GetLabels()[secretType] != "" }},
+		{index.ApplicationSet, likely}, {index.Application, likely},
 	} {
-		gk := schema.GroupKind{Kind: sign.kind}
-		if builtin.Lookup(gk) == nil {
-			gk.Group = argocd.Group
-		}
 		found := map[string]bool{}
 		first := ""
-		for _, o := range s.List(gk) {
+		for _, o := range s.List(sign.kind) {
 			if ns := o.GetNamespace(); ns != "" && (sign.is == nil || sign.is(o)) {
 				found[ns] = true
 				first = cmp.Or(first, ns)
@@ -156,7 +145,7 @@ func (t *argoTool) home(s *state) string {
 		switch {
 		case found[usual]:
 			return usual
-		case len(found) == 1, len(found) > 0 && sign.kind == "ConfigMap": // the settings of the first one count
+		case len(found) == 1, len(found) > 0 && sign.kind == index.ConfigMap: // the settings of the first one count
 			return first
 		}
 	}
@@ -348,3 +337,5 @@ func (t *argoTool) ownership() []string {
 	}
 	return keys
 }
+
+func isSettings(o manifests.Object) bool { return o.GetName() == argocd.SettingsName }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -70,7 +71,7 @@ func (n notingFlux) Decrypter(provider string, keys map[string][]byte) (render.D
 func noteSecrets(into *redact.Texts, lists ...[]manifests.Object) {
 	for _, objects := range lists {
 		for _, o := range objects {
-			if o.GroupKind().String() == "Secret" {
+			if o.GroupKind() == index.Secret {
 				into.AddSecret(o.Unstructured)
 			}
 		}

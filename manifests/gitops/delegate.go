@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/envsubst"
@@ -64,7 +65,7 @@ func lateInput(a *attempt, read *reads, made *generated.Index) manifests.ID {
 // namespacesOf returns the bare namespaces of a unit that is left to Flux, because other units may use them.
 func namespacesOf(u manifests.Unit) (all []manifests.Object) {
 	for _, id := range u.Outline {
-		if id.GroupKind().String() == "Namespace" && !strings.Contains(id.Name, "$") {
+		if id.GroupKind() == index.Namespace && !strings.Contains(id.Name, "$") {
 			all = append(all, manifests.Object{
 				Unstructured: render.NewNamespace(id.Name),
 				Origin:       u.Origin.In(u.Name),

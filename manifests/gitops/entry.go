@@ -109,7 +109,7 @@ func syncs(dir string) func(manifests.Object) bool {
 		field := []string{"spec", "path"}
 		if gk := o.GroupKind(); gk == index.FluxInstance {
 			field = []string{"spec", "sync", "path"}
-		} else if !flux.Defines(gk) || gk.Kind != "Kustomization" {
+		} else if gk != index.FluxKustomization {
 			return false
 		}
 		named := nested.String(o.Object, field...)

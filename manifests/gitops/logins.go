@@ -11,7 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -124,14 +123,12 @@ func (f loginFinder) fluxLogins() (all []Login) {
 }
 
 func (f loginFinder) argoLogins() (all []Login) {
-	for _, kind := range []string{argocd.KindApplication, argocd.KindApplicationSet} {
-		for _, o := range f.cluster.active(schema.GroupKind{Group: argocd.Group, Kind: kind}) {
-			named := map[string]*namedRepository{}
-			collectRepositories(o.Object["spec"], named, 0)
-			for _, repository := range sortedmap.All(named) {
-				if l, ok := f.argo.login(o, repository.url); ok {
-					all = append(all, l)
-				}
+	for _, o := range slices.Concat(f.cluster.active(index.Application), f.cluster.active(index.ApplicationSet)) {
+		named := map[string]*namedRepository{}
+		collectRepositories(o.Object["spec"], named, 0)
+		for _, repository := range sortedmap.All(named) {
+			if l, ok := f.argo.login(o, repository.url); ok {
+				all = append(all, l)
 			}
 		}
 	}

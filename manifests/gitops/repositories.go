@@ -9,13 +9,12 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // secretType is the label of the Secrets that Argo CD reads.
@@ -46,10 +45,8 @@ func (t *argoTool) adopt(s *state) {
 		return
 	}
 	named := map[string]*namedRepository{}
-	for _, kind := range []string{argocd.KindApplication, argocd.KindApplicationSet} {
-		for _, o := range s.List(schema.GroupKind{Group: argocd.Group, Kind: kind}) {
-			collectRepositories(o.Object["spec"], named, 0)
-		}
+	for _, o := range slices.Concat(s.List(index.Application), s.List(index.ApplicationSet)) {
+		collectRepositories(o.Object["spec"], named, 0)
 	}
 	if len(named) != 1 {
 		return

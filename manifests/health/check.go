@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -101,7 +102,7 @@ func from(c *manifests.HealthCheck) string {
 // checkMessage formats a message of a check. It omits messages about Secrets, because they can contain
 // values.
 func checkMessage(gk schema.GroupKind, message string) string {
-	if message == "" || gk == (schema.GroupKind{Kind: "Secret"}) {
+	if message == "" || gk == index.Secret {
 		return ""
 	}
 	return ": " + message

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
@@ -160,22 +161,22 @@ func assess(u *unstructured.Unstructured, env Environment) Assessment {
 // rules replace kstatus for some kinds. They are not called for objects that are being deleted
 // or whose controller has not observed the latest generation.
 var rules = map[schema.GroupKind]func(*unstructured.Unstructured, Environment) Assessment{
-	{Kind: "Namespace"}:                                                    namespace,
-	{Kind: "PersistentVolume"}:                                             volume,
-	{Kind: "PersistentVolumeClaim"}:                                        claim,
-	{Kind: "Pod"}:                                                          pod,
-	{Kind: "ReplicationController"}:                                        replicationController,
-	{Kind: "Service"}:                                                      service,
-	{Group: "apps", Kind: "Deployment"}:                                    deployment,
-	{Group: "apps", Kind: "StatefulSet"}:                                   statefulSet,
-	{Group: "batch", Kind: "Job"}:                                          job,
-	{Group: "batch", Kind: "CronJob"}:                                      cronJob,
-	{Group: "autoscaling", Kind: "HorizontalPodAutoscaler"}:                autoscaler,
-	{Group: "networking.k8s.io", Kind: "Ingress"}:                          ingress,
-	{Group: "apiregistration.k8s.io", Kind: "APIService"}:                  apiService,
-	{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}:      definition,
-	{Group: "admissionregistration.k8s.io", Kind: mutatingConfiguration}:   webhooks,
-	{Group: "admissionregistration.k8s.io", Kind: validatingConfiguration}: webhooks,
+	index.Namespace:                   namespace,
+	index.Volume:                      volume,
+	index.Claim:                       claim,
+	{Kind: "Pod"}:                     pod,
+	{Kind: "ReplicationController"}:   replicationController,
+	index.Service:                     service,
+	index.Deployment:                  deployment,
+	index.StatefulSet:                 statefulSet,
+	index.Job:                         job,
+	{Group: "batch", Kind: "CronJob"}: cronJob,
+	{Group: "autoscaling", Kind: "HorizontalPodAutoscaler"}: autoscaler,
+	index.Ingress:            ingress,
+	index.APIService:         apiService,
+	index.CRD:                definition,
+	index.MutatingWebhooks:   webhooks,
+	index.ValidatingWebhooks: webhooks,
 
 	{Group: "admissionregistration.k8s.io", Kind: "MutatingAdmissionPolicyBinding"}: mutatingPolicy,
 
@@ -183,8 +184,3 @@ var rules = map[schema.GroupKind]func(*unstructured.Unstructured, Environment) A
 	openshift.ClusterServiceVersion: serviceVersion,
 	openshift.MachineConfig:         machineConfig,
 }
-
-const (
-	mutatingConfiguration   = "MutatingWebhookConfiguration"
-	validatingConfiguration = "ValidatingWebhookConfiguration"
-)

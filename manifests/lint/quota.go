@@ -157,7 +157,7 @@ func podAsks(w *workload, part, res string, defaults map[string]map[string]any) 
 var counted = map[string]schema.GroupKind{
 	"services": index.Service, "secrets": index.Secret, "configmaps": index.ConfigMap, "persistentvolumeclaims": index.Claim,
 	"count/services": index.Service, "count/secrets": index.Secret, "count/configmaps": index.ConfigMap,
-	"count/persistentvolumeclaims": index.Claim, "count/deployments.apps": {Group: "apps", Kind: "Deployment"},
+	"count/persistentvolumeclaims": index.Claim, "count/deployments.apps": index.Deployment,
 	"count/statefulsets.apps": index.StatefulSet, "count/jobs.batch": index.Job, "count/ingresses.networking.k8s.io": index.Ingress,
 }
 

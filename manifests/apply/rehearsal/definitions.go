@@ -104,7 +104,7 @@ func split(objects []manifests.Object) (used []*customKind, others []int) {
 func mutated(objects []manifests.Object) []admissionv1.Rule {
 	var rules []admissionv1.Rule
 	for _, o := range objects {
-		if o.GroupKind() != (schema.GroupKind{Group: admissionv1.GroupName, Kind: "MutatingWebhookConfiguration"}) {
+		if o.GroupKind() != index.MutatingWebhooks {
 			continue
 		}
 		c := &admissionv1.MutatingWebhookConfiguration{}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 const customizationsKey = "resource.customizations"
@@ -93,7 +94,7 @@ func (r *settingsReader) healthOf(o manifests.Object, kind, key, lua string) {
 	}
 	rule := healthRule{key: kind, match: match, lua: lua, from: key + " of " + where(o)}
 	r.settings.health = append(r.settings.health, rule)
-	if rule.matches(schema.GroupKind{Group: Group, Kind: KindApplication}) {
+	if rule.matches(index.Application) {
 		r.settings.ApplicationHealth = true
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -18,7 +19,7 @@ func (x *expansion) namespace() *manifests.Object {
 		return nil
 	}
 	for _, o := range x.objects {
-		if id := o.ID(); id.Kind == "Namespace" && id.Group == "" && id.Name == name {
+		if id := o.ID(); id.GroupKind() == index.Namespace && id.Name == name {
 			return nil
 		}
 	}
@@ -43,7 +44,7 @@ func (x *expansion) namespace() *manifests.Object {
 func Namespaces(created, rendered []manifests.Object) ([]manifests.Object, []string) {
 	taken := map[string]bool{}
 	for _, o := range rendered {
-		if id := o.ID(); id.Kind == "Namespace" && id.Group == "" {
+		if id := o.ID(); id.GroupKind() == index.Namespace {
 			taken[id.Name] = true
 		}
 	}

@@ -126,7 +126,7 @@ type settingsReader struct {
 func (r *settingsReader) object(o manifests.Object) {
 	id := o.ID()
 	switch gk := id.GroupKind(); {
-	case gk.Group == Group && gk.Kind == KindAppProject:
+	case gk == index.AppProject:
 		p := &project{}
 		if err := decode(o, p); err != nil {
 			r.warnings = append(r.warnings, err.Error())

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -27,11 +28,6 @@ const (
 	helmGroup      = "helm.toolkit.fluxcd.io"
 	sourceGroup    = "source.toolkit.fluxcd.io"
 	extensionGroup = "source.extensions.fluxcd.io"
-)
-
-var (
-	kustomizationKind = schema.GroupKind{Group: kustomizeGroup, Kind: "Kustomization"}
-	helmReleaseKind   = schema.GroupKind{Group: helmGroup, Kind: "HelmRelease"}
 )
 
 func sourceKind(kind string) schema.GroupKind {
@@ -51,7 +47,9 @@ func Owns(gk schema.GroupKind) bool {
 }
 
 // Defines reports whether a kind declares a unit.
-func Defines(gk schema.GroupKind) bool { return gk == kustomizationKind || gk == helmReleaseKind }
+func Defines(gk schema.GroupKind) bool {
+	return gk == index.FluxKustomization || gk == index.HelmRelease
+}
 
 // UnitName returns the name of the unit of a definition.
 func UnitName(id manifests.ID) string { return id.Kind + " " + id.Namespace + "/" + id.Name }
@@ -207,9 +205,9 @@ func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, wa
 	var x *Expansion
 	var err error
 	switch def.GroupKind() {
-	case kustomizationKind:
+	case index.FluxKustomization:
 		x, err = e.kustomization(ctx, r)
-	case helmReleaseKind:
+	case index.HelmRelease:
 		x, err = e.helmRelease(ctx, r)
 	default:
 		return nil, fmt.Errorf("%s declares no unit", def.ID())

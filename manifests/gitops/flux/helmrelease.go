@@ -252,7 +252,7 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 		AsksForKinds: chart.AsksForKinds,
 	}
 	var err error
-	if x.Unit.After, err = r.after(helmReleaseKind, spec.DependsOn); err != nil {
+	if x.Unit.After, err = r.after(index.HelmRelease, spec.DependsOn); err != nil {
 		return nil, err
 	}
 	if x.Release, err = chart.Release(request, r.serverSide(spec.Install)); err != nil {

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 )
@@ -98,7 +99,7 @@ func (r *reader) finish(x *Expansion, spec kustomizationSpec) error {
 		return err
 	}
 	var err error
-	if x.Unit.After, err = r.after(kustomizationKind, spec.DependsOn); err != nil {
+	if x.Unit.After, err = r.after(index.FluxKustomization, spec.DependsOn); err != nil {
 		return err
 	}
 	x.Unit.Ready.All = spec.Wait

@@ -22,7 +22,7 @@ func (e *Expander) Outline(ctx context.Context, def manifests.Object, s State) (
 	}
 	outliner := *e
 	outliner.outline = &ids
-	if _, err = outliner.Expand(ctx, def, s, false); err != nil && def.GroupKind() == helmReleaseKind {
+	if _, err = outliner.Expand(ctx, def, s, false); err != nil && def.GroupKind() == index.HelmRelease {
 		ids = outlineOf(def, &Chart{MoreCRDs: true})
 	}
 	return ids, err

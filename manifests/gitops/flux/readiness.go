@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
 // after returns the units in spec.dependsOn, which are of the same kind.
@@ -89,7 +90,7 @@ func reported(def manifests.Object, ready bool) map[string]any {
 		status["observedGeneration"] = int64(1)
 		conditions := []any{}
 		for _, kind := range []string{"Ready", "Healthy", "Released"} {
-			if kind == "Healthy" && def.GetKind() != kustomizationKind.Kind || kind == "Released" && def.GetKind() != helmReleaseKind.Kind {
+			if kind == "Healthy" && def.GetKind() != index.FluxKustomization.Kind || kind == "Released" && def.GetKind() != index.HelmRelease.Kind {
 				continue
 			}
 			conditions = append(conditions, map[string]any{

@@ -8,8 +8,6 @@ import (
 	"path"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
@@ -126,7 +124,7 @@ func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
 	}
 	// Flux writes this object into the repository that it refers to.
 	dir := path.Base(path.Dir(o.Origin.File))
-	if dir != Bootstrap && len(r.state.List(schema.GroupKind{Group: sourceGroup, Kind: "GitRepository"})) > 1 {
+	if dir != Bootstrap && len(r.state.List(sourceKind("GitRepository"))) > 1 {
 		return false
 	}
 	if len(e.Repository.URLs) > 0 {
