@@ -29,10 +29,7 @@ var (
 	recordName      = manifests.HookRecord().Name
 )
 
-var configMaps = cluster.Resource{
-	GroupVersionResource: schema.GroupVersionResource{Version: "v1", Resource: "configmaps"},
-	Kind:                 "ConfigMap", Namespaced: true, Listable: true, Watchable: true,
-}
+var configMaps = cluster.Builtin(index.ConfigMap.WithVersion("v1"))
 
 // once reports whether an object can be deleted after its work is done.
 func once(object manifests.Object) bool {

@@ -82,12 +82,11 @@ func (w *writer) write(ctx context.Context, j job, a *answer) (err error) {
 			w.watcher.open(ctx, a.resource)
 		}
 	}
-	body, err := cluster.Body(object.Unstructured, a.resource)
+	request, err := cluster.NewWrite(object.Unstructured, a.resource, object.Manager())
 	if err != nil {
 		return &finalError{err}
 	}
-	request := cluster.Write{Resource: a.resource, Namespace: object.GetNamespace(), Name: object.GetName(),
-		Body: body, Manager: object.Manager(), Answer: a.watched}
+	request.Answer = a.watched
 	if err := w.awaitBackup(ctx, object); err != nil {
 		return err
 	}

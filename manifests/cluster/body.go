@@ -121,3 +121,9 @@ func Body(u *unstructured.Unstructured, r Resource) ([]byte, error) {
 	}
 	return b, nil
 }
+
+// NewWrite returns the request that writes an object as a field manager.
+func NewWrite(u *unstructured.Unstructured, r Resource, manager string) (Write, error) {
+	body, err := Body(u, r)
+	return Write{Resource: r, Namespace: u.GetNamespace(), Name: u.GetName(), Body: body, Manager: manager}, err
+}

@@ -6,6 +6,8 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // Resource describes how the API server serves one version of a kind.
@@ -62,4 +64,10 @@ func resumable(err error) string {
 		return ""
 	}
 	return status.Status().Continue
+}
+
+// Builtin returns the resource of a kind that package builtin knows. It does not tell which verbs and subresources exist.
+func Builtin(gvk schema.GroupVersionKind) Resource {
+	kind := builtin.Lookup(gvk.GroupKind())
+	return Resource{GroupVersionResource: gvk.GroupVersion().WithResource(kind.Resource), Kind: gvk.Kind, Namespaced: kind.Namespaced}
 }

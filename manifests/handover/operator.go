@@ -6,16 +6,16 @@ import (
 	"fmt"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/index"
 )
 
-var namespaces = cluster.Resource{GroupVersionResource: corev1.SchemeGroupVersion.WithResource("namespaces"), Kind: "Namespace"}
+var namespaces = cluster.Builtin(index.Namespace.WithVersion("v1"))
 
 // prepareFluxInstance lets the Flux Operator install Flux without its sync, and writes the HelmReleases then. Their
 // kind does not exist earlier, and with the sync Flux would create them without a status.
@@ -57,7 +57,7 @@ func (r *releases) prepareFluxInstance(ctx context.Context, c *cluster.Client, i
 // createNamespaces applies namespaces of the run early. If units are left to Flux, the FluxInstance comes before them.
 func (r *releases) createNamespaces(ctx context.Context, c *cluster.Client, names ...string) error {
 	for _, o := range r.objects {
-		if o.GroupKind() != namespaces.GroupVersionKind().GroupKind() || !slices.Contains(names, o.GetName()) {
+		if o.GroupKind() != index.Namespace || !slices.Contains(names, o.GetName()) {
 			continue
 		}
 		if o.NeverWritten() {

@@ -11,7 +11,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -23,10 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
-var secrets = cluster.Resource{
-	GroupVersionResource: schema.GroupVersionResource{Version: "v1", Resource: "secrets"},
-	Kind:                 "Secret", Namespaced: true, Listable: true, Watchable: true,
-}
+var secrets = cluster.Builtin(index.Secret.WithVersion("v1"))
 
 // releases writes the records of the Helm releases of a plan.
 type releases struct {
@@ -164,7 +160,7 @@ func (r *releases) create(ctx context.Context, c *cluster.Client, h gitops.Hando
 	if err != nil {
 		return nil, &recordError{id, err.Error()}
 	}
-	w, err := writeOf(secret, secrets, manifests.FieldManager)
+	w, err := cluster.NewWrite(secret, secrets, manifests.FieldManager)
 	if err != nil {
 		return nil, &recordError{id, err.Error()}
 	}

@@ -31,17 +31,12 @@ func applyUnfinished(ctx context.Context, c *cluster.Client, u *unstructured.Uns
 }
 
 func applyAs(ctx context.Context, c *cluster.Client, u *unstructured.Unstructured, r cluster.Resource, manager string) error {
-	w, err := writeOf(u, r, manager)
+	w, err := cluster.NewWrite(u, r, manager)
 	if err != nil {
 		return err
 	}
 	_, err = c.Apply(ctx, w)
 	return err
-}
-
-func writeOf(u *unstructured.Unstructured, r cluster.Resource, manager string) (cluster.Write, error) {
-	body, err := cluster.Body(u, r)
-	return cluster.Write{Resource: r, Namespace: u.GetNamespace(), Name: u.GetName(), Body: body, Manager: manager}, err
 }
 
 // discover returns the kinds of a cluster. An aggregated API that is down does not matter here.

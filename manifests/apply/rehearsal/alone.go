@@ -67,11 +67,10 @@ func (l local) check(ctx context.Context, o manifests.Object) (verdict, bool, er
 // code.
 func (l local) checkBuiltin(ctx context.Context, o manifests.Object, release string) (v verdict, known bool, err error) {
 	gvk := o.GroupVersionKind()
-	kind := builtin.Lookup(gvk.GroupKind())
-	if kind == nil || !sameRelease(builtin.Release, release) {
+	if builtin.Lookup(gvk.GroupKind()) == nil || !sameRelease(builtin.Release, release) {
 		return verdict{}, false, nil
 	}
-	r := cluster.Resource{GroupVersionResource: gvk.GroupVersion().WithResource(kind.Resource), Kind: gvk.Kind, Namespaced: kind.Namespaced}
+	r := cluster.Builtin(gvk)
 	body, err := cluster.Body(o.Unstructured, r)
 	if err != nil {
 		return verdict{refusal: serverMessage(err, gvk.GroupKind(), l.Confidential)}, true, nil
