@@ -51,3 +51,6 @@ func (o Object) SecretData() map[string]string {
 	maps.Copy(values, nested.StringMap(o.Object, "stringData"))
 	return values
 }
+
+// HasSOPSData reports whether an object has the field that SOPS adds when it encrypts a document.
+func HasSOPSData(object map[string]any) bool { return nested.Field(object, "sops", "mac") != nil }

@@ -18,6 +18,11 @@ type partialDecryptor struct{ keys *sops.Keys }
 // withKeysOf reads the keys of all bootstrap Secrets. It ignores invalid keys, so that the others
 // still work.
 func withKeysOf(secrets []BootstrapSecret) partialDecryptor {
+	return partialDecryptor{SOPSKeys(secrets)}
+}
+
+// SOPSKeys returns the keys in the bootstrap Secrets. It skips Secrets with invalid keys.
+func SOPSKeys(secrets []BootstrapSecret) *sops.Keys {
 	var all []*sops.Keys
 	for _, s := range secrets {
 		if s.Kind != "Secret" {
@@ -27,7 +32,7 @@ func withKeysOf(secrets []BootstrapSecret) partialDecryptor {
 			all = append(all, keys)
 		}
 	}
-	return partialDecryptor{keys: sops.Join(all...)}
+	return sops.Join(all...)
 }
 
 // Object implements render.Decrypter.

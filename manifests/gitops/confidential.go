@@ -80,7 +80,7 @@ func noteSecrets(into *redact.Texts, lists ...[]manifests.Object) {
 
 // private returns the decrypted values, also without base64, and those of the bootstrap Secrets.
 func private(opened *redact.Texts, bootstrap, objects []manifests.Object) *redact.Texts {
-	all := opened.Clone()
+	all := redact.Union(opened)
 	noteSecrets(all, bootstrap)
 	for _, o := range objects {
 		if o.GetKind() == "Secret" && opened.Within([]any{o.Object["data"], o.Object["stringData"]}) {

@@ -244,7 +244,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	if o.Mode.skips() { // what a run renders must not depend on the remotes of a directory
 		o.Repository.URLs = slices.Concat(o.Repository.URLs, snap.Aliases)
 	}
-	if o.Mode == Sandbox && len(withKeysOf(o.BootstrapSecrets).keys.Names()) > 0 {
+	if o.Mode == Sandbox && len(SOPSKeys(o.BootstrapSecrets).Names()) > 0 {
 		o.Mode = Partial
 	}
 	if o.Mode == Sandbox {

@@ -192,7 +192,7 @@ func (r *argoRenderer) opened(name string, text []byte) ([]byte, error) {
 	}
 	plain, changed, err := r.inner.Decrypt.File(name, text)
 	if err == nil && !changed {
-		_, _, err = withKeysOf(r.options.BootstrapSecrets).keys.File(name, text)
+		_, _, err = SOPSKeys(r.options.BootstrapSecrets).File(name, text)
 		err = cmp.Or(err, render.ErrEncrypted)
 	}
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -67,7 +68,7 @@ func neededKey(c *checker, f Finding) Need {
 		return it.Beside(index.Secret, nested.String(it.Spec, "decryption", "secretRef", "name")) == f.missing
 	}
 	switch {
-	case f.Rule == "sops-key" && len(sopsKeys(c).Names()) == 0:
+	case f.Rule == "sops-key" && len(gitops.SOPSKeys(c.in.Given).Names()) == 0:
 		return someSOPSKey
 	case f.Rule == "sealed-secrets-key" && f.Subject == sealedSecretsName:
 		return Need{What: "the key of Sealed Secrets from the present cluster", Key: true}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
@@ -19,7 +20,7 @@ func decryption(c *checker) {
 	if len(encrypted) == 0 {
 		return
 	}
-	keys, named, more := sopsKeys(c), anySOPSKey(c), moreSOPSKeys(c)
+	keys, named, more := gitops.SOPSKeys(c.in.Given), anySOPSKey(c), moreSOPSKeys(c)
 	known := len(keys.Names()) > 0
 	for _, it := range encrypted {
 		groups, threshold := sops.Recipients(nested.Map(it.Raw, "sops"))
@@ -48,17 +49,6 @@ func decryption(c *checker) {
 // decrypted reports whether a run decrypts the object before it applies it.
 func decrypted(it *item) bool {
 	return render.Sealed(it.Raw) && sops.Encrypted(it.Unstructured) && !it.NeverWritten()
-}
-
-// sopsKeys returns the valid keys in the bootstrap Secrets.
-func sopsKeys(c *checker) *sops.Keys {
-	var all []*sops.Keys
-	for _, s := range c.in.Given {
-		if keys, err := sops.ReadKeys(s.Data); err == nil && s.Kind == "Secret" {
-			all = append(all, keys)
-		}
-	}
-	return sops.Join(all...)
 }
 
 // moreSOPSKeys reports whether there may be keys besides those of sopsKeys.

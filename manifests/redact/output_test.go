@@ -40,7 +40,7 @@ func TestOutput(t *testing.T) {
 		"a\n-----BEGIN EC PRIVATE KEY-----\nMHcC\n-----END EC PRIVATE KEY-----\nb": "a\n***\n***\n***\nb",
 		"MHcC\nAQ==\n-----END EC PRIVATE KEY-----":                                 "***\n***\n-----END EC PRIVATE KEY-----",
 	} {
-		if got := Output(output, nil, texts.Clone()); got != want {
+		if got := Output(output, nil, Union(texts)); got != want {
 			t.Errorf("%q: got %q, want %q", output, got, want)
 		}
 	}

@@ -59,13 +59,6 @@ func (t *Texts) Add(texts ...string) {
 	}
 }
 
-// Clone returns a copy of the set.
-func (t *Texts) Clone() *Texts {
-	t.mu.RLock()
-	defer t.mu.RUnlock()
-	return &Texts{distinctive: maps.Clone(t.distinctive), plain: maps.Clone(t.plain), whole: maps.Clone(t.whole)}
-}
-
 // Size returns the bytes of the texts.
 func (t *Texts) Size() (size int) {
 	t.mu.RLock()

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // Decrypter decrypts what the repository encrypts. Its errors continue a sentence about the
@@ -35,8 +36,7 @@ const Ciphertext = "ENC[AES256_GCM,"
 
 // Sealed reports whether a document must be decrypted before it is applied.
 func Sealed(content map[string]any) bool {
-	metadata, ok := content["sops"].(map[string]any)
-	return ok && metadata["mac"] != nil && content["kind"] != OpensItself
+	return manifests.HasSOPSData(content) && content["kind"] != OpensItself
 }
 
 // sealedValues returns the keys of a Secret whose values are encrypted files, which a generator can

@@ -39,7 +39,7 @@ func (v values) keyring(u Use, bootstrap map[manifests.ID]map[string][]byte) key
 	for _, ref := range named {
 		secret := id("Secret", nested.String(ref, "name"))
 		data := bootstrap[secret]
-		if o, ok := v.objects[secret]; ok && !encrypted(o) {
+		if o, ok := v.objects[secret]; ok && !manifests.HasSOPSData(o.Object) {
 			data = dataOf(o)
 		}
 		if data == nil && secret.Name != "" {

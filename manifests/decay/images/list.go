@@ -187,7 +187,7 @@ func (v values) unreadInput(unit string) (manifests.ID, bool) {
 			})
 		}
 		for _, id := range inputs {
-			if o, ok := v.objects[id]; ok && encrypted(o) || !ok && slices.Contains(v.opaqueSecrets, id) {
+			if o, ok := v.objects[id]; ok && manifests.HasSOPSData(o.Object) || !ok && slices.Contains(v.opaqueSecrets, id) {
 				return id, true
 			}
 		}
@@ -195,5 +195,3 @@ func (v values) unreadInput(unit string) (manifests.ID, bool) {
 	}
 	return manifests.ID{}, false
 }
-
-func encrypted(o manifests.Object) bool { return nested.Field(o.Object, "sops", "mac") != nil }

@@ -30,10 +30,10 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 	id := r.id(gk, "", name)
 	o, ok := r.state.Get(id)
 	switch {
-	case ok && sealed(o.Object) && r.closed:
+	case ok && manifests.HasSOPSData(o.Object) && r.closed:
 		r.warnf("%s uses values from %s, which is encrypted, so their effect is not checked", field, id)
 		return placeholders(o), nil
-	case ok && sealed(o.Object):
+	case ok && manifests.HasSOPSData(o.Object):
 		return nil, r.notYetf(field, "needs %s, which is still encrypted at %s: %w", id, o.Origin, manifests.NoBootstrapSecret)
 	case ok:
 		data, err := dataOf(o)
@@ -52,7 +52,7 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 // rendered without them.
 func (r *reader) lookup(id manifests.ID) (manifests.Object, map[string][]byte, bool) {
 	o, found := r.state.Get(id)
-	if !found || o.Origin.Unit == r.unit || sealed(o.Object) {
+	if !found || o.Origin.Unit == r.unit || manifests.HasSOPSData(o.Object) {
 		return o, nil, false
 	}
 	data, err := dataOf(o)
@@ -176,15 +176,10 @@ func (l locked) File(_ string, content []byte) ([]byte, bool, error) {
 }
 
 func (l locked) Object(u *unstructured.Unstructured) (bool, error) {
-	if sealed(u.Object) {
+	if manifests.HasSOPSData(u.Object) {
 		return false, fmt.Errorf("is encrypted and cannot be decrypted: %s", string(l))
 	}
 	return false, nil
-}
-
-// sealed reports whether an object is encrypted.
-func sealed(object map[string]any) bool {
-	return nested.Field(object, "sops", "mac") != nil
 }
 
 // Delegated returns the unit of a definition that is left to Flux because of an input.

@@ -65,7 +65,7 @@ func (r *reader) overwrite(o manifests.Object, id manifests.ID, labels, annotati
 // becomes an empty string, and unknown fields vanish. It reports whether there were any.
 func (e *Expander) retype(o manifests.Object) bool {
 	typed, err := scheme.Scheme.New(o.GroupVersionKind())
-	if err != nil || o.GetKind() == "Role" || o.GetKind() == "ClusterRole" || sealed(o.Object) {
+	if err != nil || o.GetKind() == "Role" || o.GetKind() == "ClusterRole" || manifests.HasSOPSData(o.Object) {
 		return false
 	}
 	err = runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(o.Object, typed, e.knowsFields())

@@ -173,7 +173,7 @@ func (r *reader) credentials(source manifests.ID, ref *local) (map[string][]byte
 	if !ok {
 		return nil, r.notYetf("", "%s needs the credentials in %s, which is not in the repository: %w", source, id, manifests.NoBootstrapSecret)
 	}
-	if sealed(o.Object) { // another unit may still decrypt it
+	if manifests.HasSOPSData(o.Object) { // another unit may still decrypt it
 		return nil, r.notYetf("", "%s needs the credentials in %s, which is still encrypted at %s: %w",
 			source, id, o.Origin, manifests.NoBootstrapSecret)
 	}
