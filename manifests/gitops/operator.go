@@ -41,7 +41,6 @@ func (operatorTool) content(def manifests.Object) any {
 	return []any{def.Object["spec"], def.GetAnnotations()[reconciles]}
 }
 func (t operatorTool) stale(id manifests.ID, s *state) string { return t.read[id].changed(s) }
-func (operatorTool) warnings() []string                       { return nil }
 
 // instanceSpec contains the fields of a FluxInstance that create objects besides Flux itself.
 type instanceSpec struct {

@@ -95,9 +95,7 @@ func (d *driver) collectWarnings() {
 			d.warnings = append(d.warnings, a.declared.Warnings...)
 		}
 	}
-	for _, t := range d.tools {
-		d.warn(t.warnings()...)
-	}
+	d.warn(d.argo.warnings()...)
 	if d.options.Mode != Lint { // lint has a rule for them
 		d.warn(d.state.unread()...)
 	}

@@ -14,8 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
-	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // state contains the current rendering of each object while definitions are expanded. It implements
@@ -95,14 +94,6 @@ func (s *state) define(o manifests.Object) {
 	s.scopes[manifests.DefinedKind(o.Object)] = nested.String(o.Object, "spec", "scope") == "Namespaced"
 }
 
-// namespaced reports whether a kind is namespaced. It returns false for unknown kinds.
-func (s *state) namespaced(gk schema.GroupKind) bool {
-	if k := builtin.Lookup(gk); k != nil {
-		return k.Namespaced
-	}
-	return s.scopes[gk] || openshift.Namespaced(gk)
-}
-
 // place sets the target namespace on objects of a unit that have none.
 func (s *state) place(objects []manifests.Object, namespace string) {
 	if namespace == "" {
@@ -112,7 +103,7 @@ func (s *state) place(objects []manifests.Object, namespace string) {
 		s.define(o)
 	}
 	for _, o := range objects {
-		if o.GetNamespace() == "" && s.namespaced(o.GroupKind()) {
+		if o.GetNamespace() == "" && render.Namespaced(o.GroupKind(), s.scopes) {
 			o.SetNamespace(namespace)
 		}
 	}

@@ -26,8 +26,6 @@ type tool interface {
 	stale(manifests.ID, *state) string
 	// expand renders one definition. It returns the same errors as flux.Expander.
 	expand(ctx context.Context, def manifests.Object, s *state, waitForOptional bool) (*declaration, error)
-	// warnings returns warnings that belong to no single definition.
-	warnings() []string
 }
 
 // Every tool returns the errors of package flux for definitions that it does not expand.
@@ -76,7 +74,6 @@ type fluxTool struct {
 func (fluxTool) name() string                     { return flux.Tool }
 func (fluxTool) owns(gk schema.GroupKind) bool    { return flux.Owns(gk) }
 func (fluxTool) defines(gk schema.GroupKind) bool { return flux.Defines(gk) }
-func (fluxTool) warnings() []string               { return nil }
 
 func (t fluxTool) content(def manifests.Object) any { return []any{flux.Content(def), t.Behavior} }
 

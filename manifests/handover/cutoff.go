@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 )
 
@@ -71,11 +72,6 @@ func sourcesOf(u *unstructured.Unstructured) (all []manifests.ID) {
 }
 
 // dependenciesOf returns the definitions in spec.dependsOn, which are of the same kind.
-func dependenciesOf(u *unstructured.Unstructured) (all []manifests.ID) {
-	for _, on := range nested.Maps(u.Object, "spec", "dependsOn") {
-		id := manifests.IDOf(u)
-		id.Namespace, id.Name = cmp.Or(nested.String(on, "namespace"), id.Namespace), nested.String(on, "name")
-		all = append(all, id)
-	}
-	return all
+func dependenciesOf(u *unstructured.Unstructured) []manifests.ID {
+	return flux.DependsOn(manifests.Object{Unstructured: u})
 }

@@ -36,7 +36,7 @@ type Input struct {
 	// Faults are errors in files that could not be rendered.
 	Faults []Fault
 	// Unread are definitions that could not be expanded.
-	Unread []Unread
+	Unread []gitops.Skipped
 	// Empty are definitions that were expanded to no object.
 	Empty []manifests.Object
 	// Ignore is as in Report.Ignore.

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
 
@@ -115,7 +116,7 @@ func TestTheFixOfAnUnreadSourceFitsTheReason(t *testing.T) {
 		manifests.NoBootstrapSecret: "missing object",
 		"":                          "--mirror",
 	} {
-		report, err := lint.Run(lint.Input{Unread: []lint.Unread{{Reason: "not read", Obstacle: reason}}})
+		report, err := lint.Run(lint.Input{Unread: []gitops.Skipped{{Reason: "not read", Obstacle: reason}}})
 		if err != nil || len(report.Findings) != 1 || !strings.Contains(report.Findings[0].Fix, want) {
 			t.Errorf("%s: %+v, %v", reason, report, err)
 		}

@@ -30,15 +30,6 @@ var coverageRules = []Rule{
 		"Fix the cause in the message, and run refloat try again. The report of the drill has the details."},
 }
 
-// Unread is a definition whose objects are unknown, such as a HelmRelease whose chart cannot be fetched.
-type Unread struct {
-	Definition manifests.ID
-	Origin     manifests.Origin
-	Reason     string
-	// Obstacle classifies the reason, if possible.
-	Obstacle manifests.Obstacle
-}
-
 // unread reports the definitions in Input.Unread.
 func unread(c *checker) {
 	for _, u := range c.in.Unread {

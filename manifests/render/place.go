@@ -1,6 +1,8 @@
 package render
 
 import (
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -11,16 +13,16 @@ import (
 func Place(objects []manifests.Object, namespace func(manifests.Object) string) {
 	defined := DefinedScopes(objects)
 	for _, o := range objects {
-		if o.GetNamespace() != "" {
-			continue
-		}
-		gk := o.GroupKind()
-		namespaced := defined[gk] || openshift.Namespaced(gk)
-		if k := builtin.Lookup(gk); k != nil {
-			namespaced = k.Namespaced
-		}
-		if ns := namespace(o); ns != "" && namespaced {
+		if ns := namespace(o); ns != "" && o.GetNamespace() == "" && Namespaced(o.GroupKind(), defined) {
 			o.SetNamespace(ns)
 		}
 	}
+}
+
+// Namespaced reports whether a kind is known to be namespaced. defined has the scopes of custom kinds.
+func Namespaced(gk schema.GroupKind, defined map[schema.GroupKind]bool) bool {
+	if k := builtin.Lookup(gk); k != nil {
+		return k.Namespaced
+	}
+	return defined[gk] || openshift.Namespaced(gk)
 }

@@ -134,7 +134,7 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		if s.OnPurpose {
 			warnings = append(warnings, "skipped: "+s.Reason)
 		} else {
-			in.Unread = append(in.Unread, lint.Unread{Definition: s.Definition, Origin: s.Origin, Reason: s.Reason, Obstacle: s.Obstacle})
+			in.Unread = append(in.Unread, s)
 		}
 	}
 	if closed := lint.Encrypted(rendered.Objects); closed != "" {
