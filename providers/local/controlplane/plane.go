@@ -20,6 +20,7 @@ type Plane struct {
 	endpoint    Endpoint
 	authorities *Authorities
 	admin       *rest.Config
+	prober      *http.Client // for /readyz
 	specs       specs
 }
 
@@ -47,14 +48,10 @@ func (p *Plane) Healthy(ctx context.Context) error {
 			failed = append(failed, err)
 		}
 	}
-	client, err := rest.HTTPClientFor(p.admin)
-	if err != nil {
-		return err
-	}
-	defer client.CloseIdleConnections()
+	defer p.prober.CloseIdleConnections()
 	// The API server is checked in any case, because it can be the reason why a component is
 	// missing.
-	if err := errors.Join(append(failed, p.ready(ctx, client, ""))...); err != nil {
+	if err := errors.Join(append(failed, p.ready(ctx, ""))...); err != nil {
 		return fmt.Errorf("control plane %s: %w", p.options.Name, err)
 	}
 	return nil
@@ -71,14 +68,14 @@ func (e *notReadyError) Error() string {
 const probeTimeout = 5 * time.Second
 
 // ready checks /readyz. The query can exclude checks.
-func (p *Plane) ready(ctx context.Context, client *http.Client, query string) error {
+func (p *Plane) ready(ctx context.Context, query string) error {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, p.endpoint.String()+"/readyz"+query, nil)
 	if err != nil {
 		return err
 	}
-	response, err := client.Do(request)
+	response, err := p.prober.Do(request)
 	if err != nil {
 		return err
 	}

@@ -4,13 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"time"
 
 	"github.com/go-logr/logr"
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/providers/local/process"
@@ -82,17 +80,12 @@ func (p *Plane) turn(ctx context.Context, name string) error {
 	if _, err := process.Find(p.options.Dir, name); err == nil {
 		return nil
 	}
-	client, err := rest.HTTPClientFor(p.admin)
-	if err != nil {
-		return err
-	}
-	defer client.CloseIdleConnections()
+	defer p.prober.CloseIdleConnections()
 	return wait.PollUntilContextCancel(ctx, probeInterval, true, func(ctx context.Context) (bool, error) {
-		s, err := readState(p.options.Dir)
-		if errors.Is(err, os.ErrNotExist) || err == nil && s.Stopped {
-			return false, ErrStopped
+		if err := checkNotStopped(p.options.Dir); errors.Is(err, ErrStopped) {
+			return false, err
 		}
-		return p.ready(ctx, client, "") == nil, nil
+		return p.ready(ctx, "") == nil, nil
 	})
 }
 

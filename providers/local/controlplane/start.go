@@ -91,6 +91,9 @@ func open(ctx context.Context, o Options) (*Plane, error) {
 	if p.admin, err = adminConfig(p.authorities, endpoint, o.Clock); err != nil {
 		return nil, err
 	}
+	if p.prober, err = rest.HTTPClientFor(p.admin); err != nil {
+		return nil, err
+	}
 	p.specs = specs{options: o, endpoint: endpoint, certificates: certificates}
 	if err := p.writeConfigs(); err != nil {
 		return nil, err
@@ -128,11 +131,7 @@ func (p *Plane) ensure(ctx context.Context, name string) (process.Record, bool, 
 		return process.Record{}, false, err
 	}
 	defer lock.Release()
-	s, err := readState(p.options.Dir)
-	if errors.Is(err, os.ErrNotExist) || err == nil && s.Stopped {
-		return process.Record{}, false, ErrStopped
-	}
-	if err != nil {
+	if err := checkNotStopped(p.options.Dir); err != nil {
 		return process.Record{}, false, err
 	}
 	if name == apiServer && isBroken(p.options.Dir) {
@@ -188,11 +187,7 @@ func (p *Plane) startAll(ctx context.Context, start func(string) error) error {
 	if err := start(apiServer); err != nil {
 		return err
 	}
-	client, err := rest.HTTPClientFor(p.admin)
-	if err != nil {
-		return err
-	}
-	defer client.CloseIdleConnections()
+	defer p.prober.CloseIdleConnections()
 	others, late := componentsOf(p.options.Role)[2:], ""
 	if p.options.Early {
 		late = lateHooks
@@ -200,8 +195,8 @@ func (p *Plane) startAll(ctx context.Context, start func(string) error) error {
 	managed := slices.Contains(others, controllerManager)
 	others = slices.DeleteFunc(others, func(name string) bool { return name == controllerManager })
 	var last error
-	err = wait.PollUntilContextCancel(ctx, probeInterval, true, func(ctx context.Context) (bool, error) {
-		last = p.ready(ctx, client, late)
+	err := wait.PollUntilContextCancel(ctx, probeInterval, true, func(ctx context.Context) (bool, error) {
+		last = p.ready(ctx, late)
 		var notReady *notReadyError
 		if last == nil || errors.As(last, &notReady) {
 			for _, name := range others {

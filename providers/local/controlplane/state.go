@@ -40,6 +40,15 @@ func readState(dir string) (state, error) {
 	return s, nil
 }
 
+// checkNotStopped returns ErrStopped if the control plane in dir was stopped or purged.
+func checkNotStopped(dir string) error {
+	s, err := readState(dir)
+	if errors.Is(err, fs.ErrNotExist) || s.Stopped {
+		return ErrStopped
+	}
+	return err
+}
+
 func writeState(dir string, s state) error {
 	return process.WriteJSON(statePath(dir), s)
 }
