@@ -114,28 +114,19 @@ func (a *Authorities) serverPair(name string, hosts []string, addresses []net.IP
 }
 
 func newAuthority(name string, now time.Time) (Pair, error) {
-	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	if err != nil {
-		return Pair{}, fmt.Errorf("create the key of %s: %w", name, err)
-	}
-	template := &x509.Certificate{
+	return issue(&x509.Certificate{
 		Subject:               pkix.Name{CommonName: name},
 		NotAfter:              now.Add(authorityValidity),
 		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
 		BasicConstraintsValid: true,
 		IsCA:                  true,
-	}
-	return issue(template, template, key, key, now)
+	}, nil, now)
 }
 
 func newSigningPair() (Pair, error) {
-	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	key, private, err := newKey()
 	if err != nil {
 		return Pair{}, fmt.Errorf("create the service account key: %w", err)
-	}
-	private, err := encodeKey(key)
-	if err != nil {
-		return Pair{}, err
 	}
 	public, err := x509.MarshalPKIXPublicKey(key.Public())
 	if err != nil {
@@ -150,30 +141,32 @@ func sign(ca Pair, template *x509.Certificate, now time.Time) (Pair, error) {
 	if err != nil {
 		return Pair{}, fmt.Errorf("read the CA: %w", err)
 	}
-	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	return issue(template, &parent, now)
+}
+
+// issue returns a new key with a certificate from template. Without a parent, the key signs it itself.
+func issue(template *x509.Certificate, parent *tls.Certificate, now time.Time) (Pair, error) {
+	key, private, err := newKey()
 	if err != nil {
 		return Pair{}, fmt.Errorf("create the key of %s: %w", template.Subject.CommonName, err)
 	}
-	return issue(template, parent.Leaf, key, parent.PrivateKey, now)
-}
-
-func issue(template, parent *x509.Certificate, key *ecdsa.PrivateKey, signer crypto.PrivateKey, now time.Time) (Pair, error) {
+	if parent == nil {
+		parent = &tls.Certificate{Leaf: template, PrivateKey: key}
+	}
 	template.NotBefore = now.Add(-clockSkew)
-	der, err := x509.CreateCertificate(rand.Reader, template, parent, key.Public(), signer)
+	der, err := x509.CreateCertificate(rand.Reader, template, parent.Leaf, key.Public(), parent.PrivateKey)
 	if err != nil {
 		return Pair{}, fmt.Errorf("sign the certificate of %s: %w", template.Subject.CommonName, err)
-	}
-	private, err := encodeKey(key)
-	if err != nil {
-		return Pair{}, err
 	}
 	return Pair{Cert: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), Key: private}, nil
 }
 
-func encodeKey(key crypto.Signer) ([]byte, error) {
-	der, err := x509.MarshalPKCS8PrivateKey(key)
+// newKey returns a new private key, also as PEM.
+func newKey() (crypto.Signer, []byte, error) {
+	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
-		return nil, fmt.Errorf("encode a private key: %w", err)
+		return nil, nil, err
 	}
-	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), nil
+	der, err := x509.MarshalPKCS8PrivateKey(key)
+	return key, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), err
 }

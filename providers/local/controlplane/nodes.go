@@ -64,7 +64,7 @@ func ReadIdentity(dir string) (Identity, error) {
 	if err != nil {
 		return Identity{}, err
 	}
-	a, err := pki{filepath.Join(dir, "pki")}.authorities(s.Name, nil, time.Now())
+	a, err := ReadAuthorities(dir)
 	return Identity{Name: s.Name, Endpoint: s.Endpoint, Authorities: a}, err
 }
 

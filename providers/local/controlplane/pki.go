@@ -30,9 +30,9 @@ const leavesForm = "3"
 // one identity, because creating forty service accounts with tokens takes as long as the rest of
 // the start.
 var (
-	controllerManagerUser = User{Name: "system:kube-controller-manager", Groups: []string{"system:masters"}}
-	schedulerUser         = User{Name: "system:kube-scheduler", Groups: []string{"system:masters"}}
-	kwokUser              = User{Name: "kwok", Groups: []string{"system:masters"}}
+	controllerManagerUser = User{Name: "system:kube-controller-manager", Groups: Admin.Groups}
+	schedulerUser         = User{Name: "system:kube-scheduler", Groups: Admin.Groups}
+	kwokUser              = User{Name: "kwok", Groups: Admin.Groups}
 )
 
 // pki is the directory with the keys and certificates of a control plane. Components get paths
@@ -48,9 +48,8 @@ type leaves struct {
 // authorities returns the wanted keys. Without any, it returns those in the directory, or else new
 // ones. It saves the result in the directory.
 func (k pki) authorities(name string, wanted *Authorities, now time.Time) (*Authorities, error) {
-	path := filepath.Join(k.dir, authoritiesFile)
-	kept, err := k.load(path)
-	if err != nil {
+	kept, err := k.load()
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
 	switch {
@@ -63,24 +62,17 @@ func (k pki) authorities(name string, wanted *Authorities, now time.Time) (*Auth
 	case reflect.DeepEqual(wanted, kept):
 		return kept, nil
 	}
-	return wanted, process.WriteJSON(path, wanted)
+	return wanted, process.WriteJSON(filepath.Join(k.dir, authoritiesFile), wanted)
 }
 
 // ReadAuthorities returns the CA keys of the control plane in dir, or fs.ErrNotExist.
 func ReadAuthorities(dir string) (*Authorities, error) {
-	k := pki{filepath.Join(dir, "pki")}
-	kept, err := k.load(filepath.Join(k.dir, authoritiesFile))
-	if err == nil && kept == nil {
-		return nil, fs.ErrNotExist
-	}
-	return kept, err
+	return pki{filepath.Join(dir, "pki")}.load()
 }
 
-func (k pki) load(path string) (*Authorities, error) {
+func (k pki) load() (*Authorities, error) {
+	path := filepath.Join(k.dir, authoritiesFile)
 	data, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
 	if err != nil {
 		return nil, fmt.Errorf("read the CA keys: %w", err)
 	}
