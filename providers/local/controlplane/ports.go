@@ -32,39 +32,29 @@ type reservation struct {
 // the same port when they are created at the same time or when one of them is stopped.
 type registry struct{ dir string }
 
+// StateDir returns the directory of Refloat in the user's state directory.
+func StateDir() (string, error) {
+	if state := os.Getenv("XDG_STATE_HOME"); filepath.IsAbs(state) {
+		return filepath.Join(state, "refloat"), nil
+	}
+	home, err := os.UserHomeDir()
+	return filepath.Join(home, ".local", "state", "refloat"), err
+}
+
 // openRegistry returns the registry in the user's state directory.
 func openRegistry() (registry, error) {
-	state := os.Getenv("XDG_STATE_HOME")
-	if !filepath.IsAbs(state) {
-		home, err := os.UserHomeDir()
-		if err != nil {
-			return registry{}, fmt.Errorf("find the state directory (set HOME or XDG_STATE_HOME): %w", err)
-		}
-		state = filepath.Join(home, ".local", "state")
+	state, err := StateDir()
+	if err != nil {
+		return registry{}, fmt.Errorf("find the state directory (set HOME or XDG_STATE_HOME): %w", err)
 	}
-	r := registry{filepath.Join(state, "refloat", "ports")}
-	if err := os.MkdirAll(r.dir, 0o700); err != nil {
-		return registry{}, fmt.Errorf("create the registry of ports: %w", err)
-	}
-	return r, nil
+	return registry{filepath.Join(state, "ports")}, nil
 }
 
 // Reserve reserves a port for the control plane in dir until Purge. It creates dir. Repeated calls
 // return the same port.
 func Reserve(ctx context.Context, dir string) (Endpoint, error) {
-	dir, err := makeDir(dir)
-	if err != nil {
-		return Endpoint{}, err
-	}
-	r, err := openRegistry()
-	if err != nil {
-		return Endpoint{}, err
-	}
-	var had int
-	if s, err := readState(dir); err == nil {
-		had = s.Endpoint.Port
-	}
-	port, err := r.reserve(ctx, dir, had, PortFree)
+	s, _ := readState(dir) // it is missing before the first start
+	port, err := reserveFor(ctx, dir, s.Endpoint.Port)
 	if err != nil {
 		return Endpoint{}, err
 	}
@@ -74,6 +64,18 @@ func Reserve(ctx context.Context, dir string) (Endpoint, error) {
 // ReservePort reserves a port for another server, with its files in dir. Repeated calls return the same
 // port, also if the registry has lost it: a process with another /tmp takes dir for deleted.
 func ReservePort(ctx context.Context, dir string) (int, error) {
+	file := filepath.Join(dir, "port")
+	recorded, _ := os.ReadFile(file) // it is missing at the first call
+	had, _ := strconv.Atoi(string(recorded))
+	port, err := reserveFor(ctx, dir, had)
+	if err != nil || port == had {
+		return port, err
+	}
+	return port, process.WriteFile(file, []byte(strconv.Itoa(port)))
+}
+
+// reserveFor creates dir and reserves its port in the user's registry.
+func reserveFor(ctx context.Context, dir string, had int) (int, error) {
 	dir, err := makeDir(dir)
 	if err != nil {
 		return 0, err
@@ -82,14 +84,7 @@ func ReservePort(ctx context.Context, dir string) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	file := filepath.Join(dir, "port")
-	recorded, _ := os.ReadFile(file) // it is missing at the first call
-	had, _ := strconv.Atoi(string(recorded))
-	port, err := r.reserve(ctx, dir, had, PortFree)
-	if err != nil || port == had {
-		return port, err
-	}
-	return port, process.WriteFile(file, []byte(strconv.Itoa(port)))
+	return r.reserve(ctx, dir, had, PortFree)
 }
 
 // ReleasePort releases the port of dir.
@@ -117,13 +112,12 @@ func PortFree(port int) bool {
 
 func (r registry) lock(ctx context.Context) (*filelock.Lock, error) {
 	for {
+		if err := os.MkdirAll(r.dir, 0o700); err != nil {
+			return nil, fmt.Errorf("create the registry of ports: %w", err)
+		}
 		l, err := filelock.Acquire(ctx, filepath.Join(r.dir, "lock"), nil)
 		if errors.Is(err, fs.ErrNotExist) && ctx.Err() == nil {
-			// The registry was removed with its last reservation.
-			if err := os.MkdirAll(r.dir, 0o700); err != nil {
-				return nil, fmt.Errorf("create the registry of ports: %w", err)
-			}
-			continue
+			continue // the registry was removed with its last reservation
 		}
 		if err != nil {
 			return nil, fmt.Errorf("wait for the registry of ports: %w", err)
@@ -140,15 +134,12 @@ func (r registry) reserve(ctx context.Context, dir string, had int, free func(in
 		return 0, err
 	}
 	defer lock.Release()
-	taken, err := r.read()
-	if err != nil {
-		return 0, err
-	}
 	deleted := func(owner string) bool {
 		_, err := os.Stat(owner)
 		return errors.Is(err, fs.ErrNotExist)
 	}
-	if err := r.remove(taken, deleted); err != nil {
+	taken, err := r.prune(deleted)
+	if err != nil {
 		return 0, err
 	}
 	for port, owner := range taken {
@@ -171,11 +162,8 @@ func (r registry) release(ctx context.Context, dir string) error {
 		return err
 	}
 	defer lock.Release()
-	taken, err := r.read()
+	taken, err := r.prune(func(owner string) bool { return owner == dir })
 	if err != nil {
-		return err
-	}
-	if err := r.remove(taken, func(owner string) bool { return owner == dir }); err != nil {
 		return err
 	}
 	if len(taken) > 0 {
@@ -186,24 +174,10 @@ func (r registry) release(ctx context.Context, dir string) error {
 	return os.RemoveAll(r.dir)
 }
 
-// remove removes the reservations of the chosen directories from the registry and from taken.
-func (r registry) remove(taken map[int]string, chosen func(owner string) bool) error {
-	for port, owner := range taken {
-		if !chosen(owner) {
-			continue
-		}
-		if err := os.Remove(r.file(port)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("release port %d: %w", port, err)
-		}
-		delete(taken, port)
-	}
-	return nil
-}
-
 func (r registry) file(port int) string { return filepath.Join(r.dir, strconv.Itoa(port)) }
 
-// read returns the directories that ports are reserved for.
-func (r registry) read() (map[int]string, error) {
+// prune removes the reservations of the chosen directories, and returns the others by port.
+func (r registry) prune(chosen func(owner string) bool) (map[int]string, error) {
 	entries, err := os.ReadDir(r.dir)
 	if err != nil {
 		return nil, fmt.Errorf("read the registry of ports: %w", err)
@@ -222,7 +196,13 @@ func (r registry) read() (map[int]string, error) {
 		if json.Unmarshal(data, &held) != nil {
 			continue
 		}
-		taken[port] = held.Dir
+		if !chosen(held.Dir) {
+			taken[port] = held.Dir
+			continue
+		}
+		if err := os.Remove(r.file(port)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, fmt.Errorf("release port %d: %w", port, err)
+		}
 	}
 	return taken, nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/clusterapi"
+	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/nodes"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
@@ -45,15 +46,11 @@ func (l layout) upstream(c clusterapi.Controller, below ...string) string {
 
 // DefaultDir returns the default directory of a sandbox.
 func DefaultDir() (string, error) {
-	state := os.Getenv("XDG_STATE_HOME")
-	if !filepath.IsAbs(state) {
-		home, err := os.UserHomeDir()
-		if err != nil {
-			return "", fmt.Errorf("find the state directory (set HOME, XDG_STATE_HOME or --dir): %w", err)
-		}
-		state = filepath.Join(home, ".local", "state")
+	state, err := controlplane.StateDir()
+	if err != nil {
+		return "", fmt.Errorf("find the state directory (set HOME, XDG_STATE_HOME or --dir): %w", err)
 	}
-	return filepath.Join(state, "refloat", "sandbox"), nil
+	return filepath.Join(state, "sandbox"), nil
 }
 
 // Kubeconfig returns the path of the kubeconfig of the sandbox in dir.
