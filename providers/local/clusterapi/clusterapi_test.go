@@ -1,31 +1,55 @@
 package clusterapi
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	admissionv1 "k8s.io/api/admissionregistration/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
 
 func TestEveryWebhookPointsToThisMachine(t *testing.T) {
-	c, err := Core.read()
+	configurations, err := Core.webhooks(Webhook{Port: 1234, CABundle: []byte("bundle")})
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := Webhook{Port: 1234, CABundle: []byte("bundle")}
-	checked := 0
-	for _, m := range c.mutating {
-		for i := range m.Webhooks {
-			config := &m.Webhooks[i].ClientConfig
-			w.rewrite(config)
-			checked++
-			if config.Service != nil || config.URL == nil || !strings.HasPrefix(*config.URL, "https://127.0.0.1:1234/mutate-") {
-				t.Errorf("%s: %+v", m.Webhooks[i].Name, config)
+	paths := map[string]string{"MutatingWebhookConfiguration": "/mutate-", "ValidatingWebhookConfiguration": "/validate-"}
+	checked := map[string]int{}
+	for _, c := range configurations {
+		for _, webhook := range nested.Maps(c.Object, "webhooks") {
+			checked[c.GetKind()]++
+			var config admissionv1.WebhookClientConfig
+			if err := nested.Decode(webhook["clientConfig"], &config); err != nil {
+				t.Fatal(err)
+			}
+			local := config.URL != nil && strings.HasPrefix(*config.URL, "https://127.0.0.1:1234"+paths[c.GetKind()])
+			if config.Service != nil || !local || string(config.CABundle) != "bundle" {
+				t.Errorf("%s: %+v", webhook["name"], config)
 			}
 		}
 	}
-	if checked == 0 || len(c.validating) == 0 {
-		t.Errorf("%d mutating webhooks and %d validating configurations: want some", checked, len(c.validating))
+	if len(checked) != len(paths) {
+		t.Errorf("webhooks by kind: %v; want some of each", checked)
+	}
+}
+
+func TestEveryEmbeddedObjectIsInstalled(t *testing.T) {
+	for _, c := range append([]Controller{Core}, Kubeadm...) {
+		all, errAll := yamldoc.ReadAll[unstructured.Unstructured](files, "components/"+string(c.Name)+".yaml")
+		definitions, errDefinitions := c.Definitions(Webhook{})
+		webhooks, errWebhooks := c.webhooks(Webhook{})
+		if err := errors.Join(errAll, errDefinitions, errWebhooks); err != nil {
+			t.Fatal(err)
+		}
+		if len(definitions)+len(webhooks) != len(all) {
+			t.Errorf("%s: %d definitions and %d webhook configurations of %d objects", c.Name, len(definitions), len(webhooks), len(all))
+		}
 	}
 }
 

@@ -3,11 +3,11 @@ package clusterapi
 import (
 	"embed"
 	"fmt"
+	"slices"
 
-	admissionv1 "k8s.io/api/admissionregistration/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/yaml"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
@@ -15,18 +15,19 @@ import (
 //go:embed components
 var files embed.FS
 
-// components are the objects of a controller in the API server.
-type components struct {
-	definitions []*apiextensionsv1.CustomResourceDefinition
-	mutating    []*admissionv1.MutatingWebhookConfiguration
-	validating  []*admissionv1.ValidatingWebhookConfiguration
-}
-
 // Definitions returns the definitions of the controller with all served versions. Its webhook
 // converts between them.
 func (c Controller) Definitions(w Webhook) ([]*apiextensionsv1.CustomResourceDefinition, error) {
-	all, err := c.read()
-	for _, d := range all.definitions {
+	objects, err := c.read("CustomResourceDefinition")
+	if err != nil {
+		return nil, err
+	}
+	var definitions []*apiextensionsv1.CustomResourceDefinition
+	for _, o := range objects {
+		d := &apiextensionsv1.CustomResourceDefinition{}
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(o.Object, d, true); err != nil {
+			return nil, fmt.Errorf("read the embedded manifests of %s: %w", c.Name, err)
+		}
 		if len(d.Spec.Versions) > 1 {
 			d.Spec.Conversion = &apiextensionsv1.CustomResourceConversion{
 				Strategy: apiextensionsv1.WebhookConverter,
@@ -36,44 +37,13 @@ func (c Controller) Definitions(w Webhook) ([]*apiextensionsv1.CustomResourceDef
 				},
 			}
 		}
+		definitions = append(definitions, d)
 	}
-	return all.definitions, err
+	return definitions, nil
 }
 
-func (c Controller) read() (components, error) {
-	var all components
-	content, err := files.ReadFile("components/" + string(c.Name) + ".yaml")
-	if err == nil {
-		_, err = yamldoc.Each(content, all.add)
-	}
-	if err != nil {
-		return all, fmt.Errorf("read the embedded manifests of %s: %w", c.Name, err)
-	}
-	return all, nil
-}
-
-func (c *components) add(raw []byte) error {
-	var meta metav1.TypeMeta
-	if err := yaml.Unmarshal(raw, &meta); err != nil {
-		return err
-	}
-	switch meta.Kind {
-	case "CustomResourceDefinition":
-		return decodeInto(raw, &c.definitions)
-	case "MutatingWebhookConfiguration":
-		return decodeInto(raw, &c.mutating)
-	case "ValidatingWebhookConfiguration":
-		return decodeInto(raw, &c.validating)
-	default:
-		return fmt.Errorf("unexpected kind %s", meta.Kind)
-	}
-}
-
-func decodeInto[T any](raw []byte, list *[]*T) error {
-	object := new(T)
-	if err := yaml.UnmarshalStrict(raw, object); err != nil {
-		return err
-	}
-	*list = append(*list, object)
-	return nil
+// read returns the objects of the controller that have one of the kinds.
+func (c Controller) read(kinds ...string) ([]*unstructured.Unstructured, error) {
+	all, err := yamldoc.ReadAll[unstructured.Unstructured](files, "components/"+string(c.Name)+".yaml")
+	return slices.DeleteFunc(all, func(o *unstructured.Unstructured) bool { return !slices.Contains(kinds, o.GetKind()) }), err
 }

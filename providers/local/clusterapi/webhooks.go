@@ -2,6 +2,7 @@ package clusterapi
 
 import (
 	"context"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"net"
@@ -9,12 +10,11 @@ import (
 	"path/filepath"
 	"strconv"
 
-	admissionv1 "k8s.io/api/admissionregistration/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/kubernetes"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
 	certutil "k8s.io/client-go/util/cert"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // Webhook is the address of a controller's webhooks.
@@ -28,68 +28,28 @@ type Webhook struct {
 // RegisterWebhooks registers the admission webhooks of the controller. As in every
 // installation of Cluster API, they set defaults and refuse invalid objects.
 func (c Controller) RegisterWebhooks(ctx context.Context, config *rest.Config, w Webhook) error {
-	client, err := kubernetes.NewForConfig(config)
-	if err != nil {
-		return fmt.Errorf("register the webhooks of Cluster API: %w", err)
-	}
-	all, err := c.read()
+	configurations, err := c.webhooks(w)
 	if err != nil {
 		return err
 	}
-	api := client.AdmissionregistrationV1()
-	for _, m := range all.mutating {
-		m.Name = string(c.Name)
-		for i := range m.Webhooks {
-			w.rewrite(&m.Webhooks[i].ClientConfig)
-		}
-		if err := createOrReplace(ctx, api.MutatingWebhookConfigurations(), m, &m.ObjectMeta); err != nil {
-			return fmt.Errorf("register the mutating webhooks of Cluster API: %w", err)
-		}
-	}
-	for _, v := range all.validating {
-		v.Name = string(c.Name)
-		for i := range v.Webhooks {
-			w.rewrite(&v.Webhooks[i].ClientConfig)
-		}
-		if err := createOrReplace(ctx, api.ValidatingWebhookConfigurations(), v, &v.ObjectMeta); err != nil {
-			return fmt.Errorf("register the validating webhooks of Cluster API: %w", err)
-		}
-	}
-	return nil
+	return InstallRules(ctx, config, configurations)
 }
 
-// rewrite replaces the Service of a webhook by a URL on this machine.
-func (w Webhook) rewrite(c *admissionv1.WebhookClientConfig) {
-	path := ""
-	if c.Service != nil && c.Service.Path != nil {
-		path = *c.Service.Path
+// webhooks returns the webhook configurations of the controller, with a URL on this machine in place of each Service.
+func (c Controller) webhooks(w Webhook) ([]*unstructured.Unstructured, error) {
+	configurations, err := c.read("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
+	for _, configuration := range configurations {
+		configuration.SetName(string(c.Name))
+		for _, webhook := range nested.Maps(configuration.Object, "webhooks") {
+			path := nested.String(webhook, "clientConfig", "service", "path")
+			webhook["clientConfig"] = map[string]any{"url": w.url(path), "caBundle": base64.StdEncoding.EncodeToString(w.CABundle)}
+		}
 	}
-	*c = admissionv1.WebhookClientConfig{URL: new(w.url(path)), CABundle: w.CABundle}
+	return configurations, err
 }
 
 func (w Webhook) url(path string) string {
 	return "https://" + net.JoinHostPort("127.0.0.1", strconv.Itoa(w.Port)) + path
-}
-
-// writer is the common interface of the clients for both kinds of webhook configurations.
-type writer[T any] interface {
-	Create(context.Context, T, metav1.CreateOptions) (T, error)
-	Get(context.Context, string, metav1.GetOptions) (T, error)
-	Update(context.Context, T, metav1.UpdateOptions) (T, error)
-}
-
-func createOrReplace[T metav1.Object](ctx context.Context, client writer[T], wanted T, meta *metav1.ObjectMeta) error {
-	_, err := client.Create(ctx, wanted, metav1.CreateOptions{})
-	if !apierrors.IsAlreadyExists(err) {
-		return err
-	}
-	live, err := client.Get(ctx, meta.Name, metav1.GetOptions{})
-	if err != nil {
-		return err
-	}
-	meta.ResourceVersion = live.GetResourceVersion()
-	_, err = client.Update(ctx, wanted, metav1.UpdateOptions{})
-	return err
 }
 
 // File names that a controller expects in its certificate directory.
