@@ -13,7 +13,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/cache"
@@ -37,7 +36,7 @@ func Install(ctx context.Context, config *rest.Config, definitions []*apiextensi
 	group.SetLimit(inParallel)
 	for _, d := range definitions {
 		group.Go(func() error {
-			if err := install(groupCtx, client.CustomResourceDefinitions(), d); err != nil {
+			if err := install(groupCtx, client, d); err != nil {
 				return fmt.Errorf("install definition %s: %w", d.Name, err)
 			}
 			return nil
@@ -74,7 +73,7 @@ func strip(s *apiextensionsv1.JSONSchemaProps) {
 
 func install(
 	ctx context.Context,
-	client apiextensions.CustomResourceDefinitionInterface,
+	api apiextensions.ApiextensionsV1Interface,
 	definition *apiextensionsv1.CustomResourceDefinition,
 ) error {
 	wanted := definition.DeepCopy()
@@ -85,6 +84,7 @@ func install(
 	digest := text.Digest(spec)
 	metav1.SetMetaDataAnnotation(&wanted.ObjectMeta, keys.AnnotationInstalledDigest, digest)
 
+	client := api.CustomResourceDefinitions()
 	live, err := client.Create(ctx, wanted, metav1.CreateOptions{})
 	if apierrors.IsAlreadyExists(err) {
 		live, err = client.Get(ctx, wanted.Name, metav1.GetOptions{})
@@ -96,21 +96,11 @@ func install(
 	if err != nil || apihelpers.IsCRDConditionTrue(live, apiextensionsv1.Established) {
 		return err
 	}
-	return awaitEstablished(ctx, client, wanted.Name)
+	return awaitEstablished(ctx, api.RESTClient(), wanted.Name)
 }
 
-func awaitEstablished(ctx context.Context, client apiextensions.CustomResourceDefinitionInterface, name string) error {
-	selector := fields.OneTermEqualSelector("metadata.name", name).String()
-	source := &cache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-			o.FieldSelector = selector
-			return client.List(ctx, o)
-		},
-		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
-			o.FieldSelector = selector
-			return client.Watch(ctx, o)
-		},
-	}
+func awaitEstablished(ctx context.Context, client rest.Interface, name string) error {
+	source := cache.NewListWatchFromClient(client, "customresourcedefinitions", "", fields.OneTermEqualSelector("metadata.name", name))
 	var last *apiextensionsv1.CustomResourceDefinition
 	_, err := watchtools.UntilWithSync(ctx, source, &apiextensionsv1.CustomResourceDefinition{}, nil, func(e watch.Event) (bool, error) {
 		crd, ok := e.Object.(*apiextensionsv1.CustomResourceDefinition)
