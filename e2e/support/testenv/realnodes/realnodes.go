@@ -125,7 +125,7 @@ func (c *Cluster) startPlane(ctx context.Context, o Options) (*controlplane.Plan
 func (c *Cluster) addNodes(ctx context.Context, plane *controlplane.Plane, count int) error {
 	log.SetLogger(logr.Discard())
 	changed := make(chan struct{}, 1)
-	helpers, err := workload.New(workload.Options{
+	helpers := workload.New(workload.Options{
 		Config: c.Config, Log: logr.Discard(), Containers: true, Volumes: controlplane.VolumesDir(c.Dir),
 		NodesChanged: func() {
 			select {
@@ -134,9 +134,6 @@ func (c *Cluster) addNodes(ctx context.Context, plane *controlplane.Plane, count
 			}
 		},
 	})
-	if err != nil {
-		return err
-	}
 	if err := helpers.Prepare(ctx); err != nil {
 		return err
 	}

@@ -99,4 +99,4 @@ func (r *Real) Start(ctx context.Context, dir, name string, want Want) (Plane, e
 func (r *Real) Purge(ctx context.Context, dir string) error { return controlplane.Purge(ctx, dir) }
 
 // Helpers implements Driver.
-func (r *Real) Helpers(o workload.Options) (Helpers, error) { return workload.New(o) }
+func (r *Real) Helpers(o workload.Options) (Helpers, error) { return workload.New(o), nil }

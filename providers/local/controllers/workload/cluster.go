@@ -15,8 +15,9 @@ import (
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -49,7 +50,6 @@ type Options struct {
 // Cluster manages the nodes and volumes of one cluster.
 type Cluster struct {
 	options Options
-	scheme  *runtime.Scheme
 	// wake triggers a reconcile after the pool changed. One pending event is enough, so senders
 	// never block.
 	wake chan event.GenericEvent
@@ -61,23 +61,16 @@ type Cluster struct {
 }
 
 // New returns a Cluster. It does nothing before Prepare and Run.
-func New(o Options) (*Cluster, error) {
-	scheme := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, storagev1.AddToScheme} {
-		if err := add(scheme); err != nil {
-			return nil, fmt.Errorf("register kinds: %w", err)
-		}
-	}
+func New(o Options) *Cluster {
 	if o.NodesChanged == nil {
 		o.NodesChanged = func() {}
 	}
-	return &Cluster{options: o, scheme: scheme, wake: make(chan event.GenericEvent, 1)}, nil
+	return &Cluster{options: o, wake: make(chan event.GenericEvent, 1)}
 }
 
 // Run runs the controllers until ctx ends. If it returns an error, call it again later.
 func (c *Cluster) Run(ctx context.Context) error {
 	mgr, err := ctrl.NewManager(c.options.Config, ctrl.Options{
-		Scheme:                  c.scheme,
 		Logger:                  c.options.Log,
 		Metrics:                 metricsserver.Options{BindAddress: "0"},
 		HealthProbeBindAddress:  "0",
@@ -107,11 +100,11 @@ func (c *Cluster) Run(ctx context.Context) error {
 // connect returns a client without a cache. Its REST mapping is static, so it needs no discovery
 // requests.
 func (c *Cluster) connect() (client.Client, error) {
-	mapper := meta.NewDefaultRESTMapper(c.scheme.PrioritizedVersionsAllGroups())
+	mapper := meta.NewDefaultRESTMapper(scheme.Scheme.PrioritizedVersionsAllGroups())
 	mapper.Add(corev1.SchemeGroupVersion.WithKind("Node"), meta.RESTScopeRoot)
 	mapper.Add(corev1.SchemeGroupVersion.WithKind("Namespace"), meta.RESTScopeRoot)
 	mapper.Add(storagev1.SchemeGroupVersion.WithKind("StorageClass"), meta.RESTScopeRoot)
-	direct, err := client.New(c.options.Config, client.Options{Scheme: c.scheme, Mapper: mapper})
+	direct, err := client.New(c.options.Config, client.Options{Mapper: mapper})
 	if err != nil {
 		return nil, fmt.Errorf("connect to the cluster: %w", err)
 	}
@@ -122,7 +115,7 @@ func (c *Cluster) connect() (client.Client, error) {
 func (c *Cluster) SetNodes(pool Pool) {
 	pool.Containers = c.options.Containers
 	c.mu.Lock()
-	changed := c.pool == nil || !c.pool.equal(pool)
+	changed := !equality.Semantic.DeepEqual(c.pool, &pool)
 	c.pool = &pool
 	c.mu.Unlock()
 	if !changed {

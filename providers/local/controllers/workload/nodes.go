@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"runtime"
-	"slices"
 	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
@@ -44,11 +43,6 @@ type Pool struct {
 	Zones []string
 	// Containers is set by the Cluster from its options.
 	Containers bool
-}
-
-func (p *Pool) equal(q Pool) bool {
-	return p.Cluster == q.Cluster && p.Count == q.Count && maps.Equal(p.Labels, q.Labels) &&
-		slices.Equal(p.Zones, q.Zones) && equality.Semantic.DeepEqual(p.Capacity, q.Capacity)
 }
 
 // NodeCount is the number of nodes of the pool.
@@ -105,19 +99,11 @@ func withKubelet(node *corev1.Node) {
 	node.Status = corev1.NodeStatus{}
 }
 
+// nodeLabels returns the labels of a node: those from the user, and those that every node has. User
+// labels have the lowest priority.
 func (p *Pool) nodeLabels(name string, index int) map[string]string {
-	zone := ""
-	if len(p.Zones) > 0 {
-		zone = p.Zones[index%len(p.Zones)]
-	}
-	return nodeLabels(p.Labels, PoolLabel, poolName, name, zone)
-}
-
-// nodeLabels returns the labels of a node: those from the user, those that every node has, and one
-// for the kind of node. User labels have the lowest priority.
-func nodeLabels(extra map[string]string, kind, kindValue, name, zone string) map[string]string {
-	all := labels.Merge(extra, map[string]string{
-		kind:                           kindValue,
+	all := labels.Merge(p.Labels, map[string]string{
+		PoolLabel:                      poolName,
 		keys.LabelSimulated:            api.SimulatedValue,
 		"type":                         "kwok",
 		corev1.LabelHostname:           name,
@@ -125,8 +111,8 @@ func nodeLabels(extra map[string]string, kind, kindValue, name, zone string) map
 		corev1.LabelArchStable:         "amd64",
 		corev1.LabelInstanceTypeStable: "local",
 	})
-	if zone != "" {
-		all[corev1.LabelTopologyZone] = zone
+	if len(p.Zones) > 0 {
+		all[corev1.LabelTopologyZone] = p.Zones[index%len(p.Zones)]
 		all[corev1.LabelTopologyRegion] = region
 	}
 	return all
