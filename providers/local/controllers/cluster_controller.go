@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
@@ -58,7 +57,7 @@ func (r *clusterReconciler) Reconcile(ctx context.Context, request reconcile.Req
 func (r *clusterReconciler) normal(
 	ctx context.Context, local *infrav1.LocalCluster, cluster *clusterv1.Cluster, key types.NamespacedName,
 ) error {
-	controlPlane, err := r.controlPlane(ctx, cluster)
+	controlPlane, err := referenced[controlplanev1.LocalControlPlane](ctx, r.client, cluster, localControlPlaneKind)
 	if err != nil {
 		return err
 	}
@@ -94,24 +93,6 @@ func (r *clusterReconciler) normal(
 	return nil
 }
 
-// controlPlane returns the LocalControlPlane of a Cluster. It returns nil if the Cluster has
-// another kind of control plane, or if the LocalControlPlane does not exist yet.
-func (r *clusterReconciler) controlPlane(ctx context.Context, cluster *clusterv1.Cluster) (*controlplanev1.LocalControlPlane, error) {
-	ref := cluster.Spec.ControlPlaneRef
-	if !refersTo(ref, localControlPlaneKind) {
-		return nil, nil
-	}
-	controlPlane := &controlplanev1.LocalControlPlane{}
-	err := r.client.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, controlPlane)
-	if client.IgnoreNotFound(err) != nil {
-		return nil, fmt.Errorf("read LocalControlPlane %s/%s: %w", cluster.Namespace, ref.Name, err)
-	}
-	if err != nil {
-		return nil, nil
-	}
-	return controlPlane, nil
-}
-
 // delete releases the port. Cluster API deletes the control plane first. If a user deletes only the
 // LocalCluster, the control plane still uses the port and releases it later.
 func (r *clusterReconciler) delete(ctx context.Context, local *infrav1.LocalCluster, key types.NamespacedName) error {
@@ -137,22 +118,6 @@ func (r *clusterReconciler) delete(ctx context.Context, local *infrav1.LocalClus
 // runsContainers reports whether the nodes of a cluster run containers. local can be nil.
 func runsContainers(local *infrav1.LocalCluster) bool {
 	return local != nil && local.Spec.Nodes.Runtime == infrav1.RuntimeContainers
-}
-
-// localClusterOf returns the LocalCluster of a Cluster. It returns nil if the Cluster has another kind
-// of infrastructure, or if one of the two does not exist.
-func localClusterOf(ctx context.Context, c client.Reader, cluster *clusterv1.Cluster) (*infrav1.LocalCluster, error) {
-	if cluster == nil || !refersTo(cluster.Spec.InfrastructureRef, localClusterKind) {
-		return nil, nil
-	}
-	ref, local := cluster.Spec.InfrastructureRef, &infrav1.LocalCluster{}
-	switch err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, local); {
-	case apierrors.IsNotFound(err):
-		return nil, nil
-	case err != nil:
-		return nil, fmt.Errorf("read LocalCluster %s/%s: %w", cluster.Namespace, ref.Name, err)
-	}
-	return local, nil
 }
 
 func poolOf(local *infrav1.LocalCluster, key types.NamespacedName) workload.Pool {

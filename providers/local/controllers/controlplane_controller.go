@@ -56,7 +56,7 @@ func (r *controlPlaneReconciler) Reconcile(ctx context.Context, request reconcil
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	local, err := localClusterOf(ctx, r.client, cluster)
+	local, err := referenced[infrav1.LocalCluster](ctx, r.client, cluster, localClusterKind)
 	if err != nil {
 		return reconcile.Result{}, err
 	}

@@ -62,19 +62,42 @@ func refersTo(ref clusterv1.ContractVersionedObjectReference, kind schema.GroupK
 // fromCluster maps a Cluster to the object of this kind that it refers to.
 func fromCluster(kind schema.GroupKind) handler.MapFunc {
 	return func(_ context.Context, o client.Object) []reconcile.Request {
-		cluster, ok := o.(*clusterv1.Cluster)
-		if !ok {
-			return nil
-		}
-		for _, ref := range []clusterv1.ContractVersionedObjectReference{
-			cluster.Spec.InfrastructureRef, cluster.Spec.ControlPlaneRef,
-		} {
-			if refersTo(ref, kind) {
-				return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: o.GetNamespace(), Name: ref.Name}}}
-			}
+		cluster, _ := o.(*clusterv1.Cluster)
+		if key, ok := referenceTo(cluster, kind); ok {
+			return []reconcile.Request{{NamespacedName: key}}
 		}
 		return nil
 	}
+}
+
+// referenceTo returns the name of the infrastructure or the control plane of a Cluster, if it has this kind.
+func referenceTo(cluster *clusterv1.Cluster, kind schema.GroupKind) (types.NamespacedName, bool) {
+	if cluster == nil {
+		return types.NamespacedName{}, false
+	}
+	ref := cluster.Spec.InfrastructureRef
+	if kind == localControlPlaneKind {
+		ref = cluster.Spec.ControlPlaneRef
+	}
+	return types.NamespacedName{Namespace: cluster.Namespace, Name: ref.Name}, refersTo(ref, kind)
+}
+
+// referenced returns the LocalCluster or the LocalControlPlane of a Cluster. It returns nil if the Cluster refers
+// to another kind, or if one of the two objects does not exist.
+func referenced[T any](ctx context.Context, c client.Reader, cluster *clusterv1.Cluster, kind schema.GroupKind) (*T, error) {
+	key, ok := referenceTo(cluster, kind)
+	if !ok {
+		return nil, nil
+	}
+	found := new(T)
+	err := c.Get(ctx, key, any(found).(client.Object))
+	if apierrors.IsNotFound(err) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read %s %s: %w", kind.Kind, key, err)
+	}
+	return found, nil
 }
 
 // fromSibling maps a LocalCluster to the LocalControlPlane of the same Cluster, or the other way
