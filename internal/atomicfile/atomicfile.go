@@ -24,3 +24,12 @@ func Write(file string, content []byte, place func(from, to string) error) error
 	}
 	return place(temporary.Name(), file)
 }
+
+// Sync makes a file durable, or the names in a directory.
+func Sync(path string) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	return cmp.Or(f.Sync(), f.Close())
+}

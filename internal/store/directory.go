@@ -12,6 +12,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/refloat-dev/refloat/internal/atomicfile"
 )
 
 // directory is a target on this machine.
@@ -92,9 +94,7 @@ func (d directory) write(name string, file []byte) error {
 	}
 	// The new names have to survive a power failure, too. Not all systems can sync a directory.
 	for _, changed := range []string{folder, string(d)} {
-		if dir, err := os.Open(changed); err == nil {
-			_, _ = dir.Sync(), dir.Close()
-		}
+		_ = atomicfile.Sync(changed)
 	}
 	return nil
 }

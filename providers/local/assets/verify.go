@@ -16,6 +16,8 @@ import (
 	"path/filepath"
 	"sync"
 	"time"
+
+	"github.com/refloat-dev/refloat/internal/atomicfile"
 )
 
 // manifestFile is next to a cached program and contains its expected digest.
@@ -53,19 +55,11 @@ func seal(dir string, r recipe) error {
 		return fmt.Errorf("record the digest of %s: %w", r.name, err)
 	}
 	for _, name := range []string{string(r.name), manifestFile, "."} {
-		if err := syncFile(filepath.Join(dir, name)); err != nil {
+		if err := atomicfile.Sync(filepath.Join(dir, name)); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-func syncFile(path string) error {
-	f, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
 }
 
 // checkSealed compares the program in dir with its record.

@@ -19,7 +19,7 @@ const maxRecord = 64 << 10
 func WriteFile(path string, data []byte) error {
 	err := atomicfile.Write(path, data, os.Rename)
 	if err == nil {
-		err = syncDir(filepath.Dir(path))
+		err = atomicfile.Sync(filepath.Dir(path))
 	}
 	if err != nil {
 		return fmt.Errorf("write %s: %w", path, err)
@@ -34,16 +34,6 @@ func WriteJSON(path string, value any) error {
 		return fmt.Errorf("encode %s: %w", path, err)
 	}
 	return WriteFile(path, append(data, '\n'))
-}
-
-// syncDir makes a rename in dir durable.
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	defer d.Close()
-	return d.Sync()
 }
 
 func writeRecord(r Record) error {
