@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -174,40 +173,16 @@ func (g *goCommand) report(r recipe, compiled *atomic.Int64) (stop func()) {
 	}
 }
 
-// buildInto builds the recipe in a new directory beside final, checks the result and renames it in
-// one step.
-func (g *goCommand) buildInto(ctx context.Context, r recipe, final string) (err error) {
-	began := g.clock.Now()
-	g.progress(fmt.Sprintf("Building %s %s from source, the first time only; this takes about %s on two cores", r.name, r.version, r.cost))
-	dir, err := os.MkdirTemp(filepath.Dir(final), workPrefix(final))
-	if err != nil {
-		return fmt.Errorf("make a directory to build in: %w", err)
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	source, result := filepath.Join(dir, "source"), filepath.Join(dir, "result")
-	for _, d := range []string{source, result} {
-		if err := os.Mkdir(d, 0o700); err != nil {
-			return err
-		}
-	}
+// buildIn builds the recipe in the directory work, and checks the program at output.
+func (g *goCommand) buildIn(ctx context.Context, r recipe, work, output string) error {
+	source := filepath.Join(work, "source")
 	if err := r.unpack(source); err != nil {
 		return err
 	}
-	program := filepath.Join(result, string(r.name))
-	if err := g.build(ctx, r, source, program); err != nil {
+	if err := g.build(ctx, r, source, output); err != nil {
 		return err
 	}
-	if err := checkVersion(ctx, r, program); err != nil {
-		return err
-	}
-	if err := seal(result, r); err != nil {
-		return err
-	}
-	if err := os.Rename(result, final); err != nil {
-		return fmt.Errorf("move %s into the cache: %w", r.name, err)
-	}
-	g.progress(fmt.Sprintf("Built %s in %s", r.name, text.Duration(g.clock.Since(began).Round(time.Second))))
-	return nil
+	return checkVersion(ctx, r, output)
 }
 
 // workPrefix returns the prefix of the directories in which a cache entry is built.

@@ -112,17 +112,17 @@ func (f *finder) reportDownload(what, from string, err error) bool {
 func (f *finder) components(version string) map[Name]string {
 	all := map[Name]string{}
 	for _, name := range f.bundle.programs {
-		if all[name] = f.downloaded(name, version); all[name] == "" {
+		if all[name] = f.intact(name, version); all[name] == "" {
 			return map[Name]string{}
 		}
 	}
 	return all
 }
 
-// downloaded returns the path of an intact program in the cache, or "".
-func (f *finder) downloaded(name Name, version string) string {
+// intact returns the path of an intact program in the cache, or "".
+func (f *finder) intact(name Name, version string) string {
 	dir := filepath.Join(f.Cache, string(name)+"-"+version)
-	if checkSealed(dir, recipe{name: name}) != nil {
+	if checkSealed(dir, name) != nil {
 		return ""
 	}
 	return filepath.Join(dir, string(name))
@@ -136,24 +136,10 @@ func (f *finder) store(ctx context.Context, name Name, version string, write fun
 		return err
 	}
 	defer lock.Release()
-	if f.downloaded(name, version) != "" {
+	if f.intact(name, version) != "" {
 		return nil
 	}
-	if err := clear(final); err != nil {
-		return err
-	}
-	dir, err := os.MkdirTemp(f.Cache, workPrefix(final))
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(dir)
-	if err := write(filepath.Join(dir, string(name))); err != nil {
-		return err
-	}
-	if err := seal(dir, recipe{name: name}); err != nil {
-		return err
-	}
-	return os.Rename(dir, final)
+	return install(final, name, func(_, output string) error { return write(output) })
 }
 
 func writeProgram(path string, content io.Reader) error {

@@ -10,10 +10,12 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 	"k8s.io/utils/clock"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/filelock"
 )
 
@@ -156,7 +158,7 @@ func (f *finder) built(ctx context.Context, r recipe) (string, error) {
 }
 
 func (f *finder) isBuilt(r recipe) bool {
-	return checkSealed(filepath.Join(f.Cache, string(r.name)+"-"+r.key(f.toolchain)), r) == nil
+	return f.intact(r.name, r.key(f.toolchain)) != ""
 }
 
 // findAll gets the required programs in parallel. Downloads and linking use at most one processor,
@@ -204,7 +206,7 @@ func prebuilt(ctx context.Context, dir string, r recipe) (string, error) {
 func cached(ctx context.Context, o Options, g *goCommand, r recipe, toolchain string) (string, error) {
 	final := filepath.Join(o.Cache, string(r.name)+"-"+r.key(toolchain))
 	program := filepath.Join(final, string(r.name))
-	if checkSealed(final, r) == nil {
+	if checkSealed(final, r.name) == nil {
 		return program, nil
 	}
 	lock, err := filelock.Acquire(ctx, final+".lock", func() {
@@ -214,20 +216,47 @@ func cached(ctx context.Context, o Options, g *goCommand, r recipe, toolchain st
 		return "", fmt.Errorf("wait for another process that builds %s: %w", r.name, err)
 	}
 	defer lock.Release()
-	err = checkSealed(final, r)
+	err = checkSealed(final, r.name)
 	if err == nil {
 		return program, nil
 	}
 	if !errors.Is(err, fs.ErrNotExist) {
 		o.Progress(fmt.Sprintf("The cached %s cannot be used and is built again: %v", r.name, err))
 	}
+	began := o.Clock.Now()
+	o.Progress(fmt.Sprintf("Building %s %s from source, the first time only; this takes about %s on two cores", r.name, r.version, r.cost))
+	if err := install(final, r.name, func(work, output string) error { return g.buildIn(ctx, r, work, output) }); err != nil {
+		return "", err
+	}
+	o.Progress(fmt.Sprintf("Built %s in %s", r.name, text.Duration(o.Clock.Since(began).Round(time.Second))))
+	return program, checkSealed(final, r.name)
+}
+
+// install creates the cache entry final in one step, with the program that write puts at output. write can keep
+// other files in work. The caller must have the lock of the entry.
+func install(final string, name Name, write func(work, output string) error) (err error) {
 	if err := clear(final); err != nil {
-		return "", err
+		return err
 	}
-	if err := g.buildInto(ctx, r, final); err != nil {
-		return "", err
+	work, err := os.MkdirTemp(filepath.Dir(final), workPrefix(final))
+	if err != nil {
+		return fmt.Errorf("make a directory to build in: %w", err)
 	}
-	return program, checkSealed(final, r)
+	defer func() { err = errors.Join(err, os.RemoveAll(work)) }()
+	result := filepath.Join(work, "result")
+	if err := os.Mkdir(result, 0o700); err != nil {
+		return err
+	}
+	if err := write(work, filepath.Join(result, string(name))); err != nil {
+		return err
+	}
+	if err := seal(result, name); err != nil {
+		return err
+	}
+	if err := os.Rename(result, final); err != nil {
+		return fmt.Errorf("move %s into the cache: %w", name, err)
+	}
+	return nil
 }
 
 // clear removes a damaged entry and the remains of killed builds. The caller must have the lock of

@@ -23,14 +23,14 @@ import (
 
 // fromImage returns the program from its official image; "" if it must be built.
 func (f *finder) fromImage(ctx context.Context, r recipe) string {
-	if f.downloaded(r.name, r.version) == "" && f.From.Images != "" {
+	if f.intact(r.name, r.version) == "" && f.From.Images != "" {
 		err := f.store(ctx, r.name, r.version, func(path string) error { return pull(ctx, f.From.Images, r, path) })
 		if f.reportDownload(string(r.name)+" "+r.version, f.From.Images, err) && len(r.edits) > 0 {
 			f.Progress(fmt.Sprintf("The official %s serves its webhooks on all interfaces; only a build from source limits them to loopback",
 				r.name))
 		}
 	}
-	return f.downloaded(r.name, r.version)
+	return f.intact(r.name, r.version)
 }
 
 // pull writes the program of an image to a file.

@@ -41,20 +41,19 @@ type fingerprint struct {
 var errDamaged = errors.New("not what was built")
 
 // seal records the digest of the program in dir, and syncs both.
-func seal(dir string, r recipe) error {
-	path := filepath.Join(dir, string(r.name))
-	sum, size, err := digestFile(path)
+func seal(dir string, program Name) error {
+	record, err := manifestOf(filepath.Join(dir, string(program)))
 	if err != nil {
 		return err
 	}
-	data, err := json.Marshal(manifest{SHA256: sum, Size: size})
+	data, err := json.Marshal(record)
 	if err != nil {
 		return err
 	}
 	if err := os.WriteFile(filepath.Join(dir, manifestFile), data, 0o600); err != nil {
-		return fmt.Errorf("record the digest of %s: %w", r.name, err)
+		return fmt.Errorf("record the digest of %s: %w", program, err)
 	}
-	for _, name := range []string{string(r.name), manifestFile, "."} {
+	for _, name := range []string{string(program), manifestFile, "."} {
 		if err := atomicfile.Sync(filepath.Join(dir, name)); err != nil {
 			return err
 		}
@@ -63,8 +62,8 @@ func seal(dir string, r recipe) error {
 }
 
 // checkSealed compares the program in dir with its record.
-func checkSealed(dir string, r recipe) error {
-	path := filepath.Join(dir, string(r.name))
+func checkSealed(dir string, program Name) error {
+	path := filepath.Join(dir, string(program))
 	info, err := os.Stat(path)
 	if err != nil {
 		return err
@@ -81,29 +80,29 @@ func checkSealed(dir string, r recipe) error {
 	if err := json.Unmarshal(data, &want); err != nil {
 		return fmt.Errorf("%s: its record is not valid: %w", path, errDamaged)
 	}
-	sum, size, err := digestFile(path)
+	got, err := manifestOf(path)
 	if err != nil {
 		return err
 	}
-	if sum != want.SHA256 || size != want.Size {
+	if got != want {
 		return fmt.Errorf("%s: %w", path, errDamaged)
 	}
 	verified.Store(path, now)
 	return nil
 }
 
-func digestFile(path string) (string, int64, error) {
+func manifestOf(path string) (manifest, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return "", 0, err
+		return manifest{}, err
 	}
 	defer f.Close()
 	h := sha256.New()
 	n, err := io.Copy(h, f)
 	if err != nil {
-		return "", 0, fmt.Errorf("read %s: %w", path, err)
+		return manifest{}, fmt.Errorf("read %s: %w", path, err)
 	}
-	return hex.EncodeToString(h.Sum(nil)), n, nil
+	return manifest{SHA256: hex.EncodeToString(h.Sum(nil)), Size: n}, nil
 }
 
 // checkVersion returns an error unless the program was built from the module and version of the

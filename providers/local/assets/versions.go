@@ -66,7 +66,7 @@ func (f *finder) kubernetes(ctx context.Context, r recipe, b *Binaries) (err err
 // readyMadePlane finds a control plane that need not be built, and an etcd for it. It keeps the etcd
 // that earlier calls chose, because another version may not read the data of a sandbox.
 func (f finder) readyMadePlane(ctx context.Context, b *Binaries) (found bool, err error) {
-	path := f.downloaded(etcd, condaEtcd)
+	path := f.intact(etcd, condaEtcd)
 	if path == "" && !f.isBuilt(etcdRecipe) {
 		path = f.fromImage(ctx, etcdRecipe)
 		f.needsEtcd = path == ""
@@ -75,7 +75,7 @@ func (f finder) readyMadePlane(ctx context.Context, b *Binaries) (found bool, er
 	if version == "" {
 		return false, nil
 	}
-	old := f.downloaded(etcd, condaEtcd)
+	old := f.intact(etcd, condaEtcd)
 	if path = cmp.Or(old, path); path == "" {
 		path, err = f.built(ctx, etcdRecipe)
 	}
