@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/api/v1beta1/admission"
@@ -81,7 +80,7 @@ func (p *Plane) Start(ctx context.Context, say func(string, ...any), version str
 	if err := clusterapi.InstallRules(ctx, p.config, policies); err != nil {
 		return err
 	}
-	return p.awaitReady(ctx)
+	return controlplane.AwaitAPIServer(ctx, p.Management.Ready)
 }
 
 // claimWork creates the directory, and starts the process that removes it if this one is killed.
@@ -131,20 +130,7 @@ func (p *Plane) Define(ctx context.Context, live *backup.Live, b *backup.Backup)
 	if err := clusterapi.Install(ctx, p.config, definitions); err != nil {
 		return err
 	}
-	return p.awaitReady(ctx)
-}
-
-// awaitReady polls, because there is no event when discovery has a new kind.
-func (p *Plane) awaitReady(ctx context.Context) error {
-	var last error
-	err := wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, func(ctx context.Context) (bool, error) {
-		last = p.Management.Ready(ctx)
-		return last == nil, nil
-	})
-	if err != nil {
-		return fmt.Errorf("wait for the API server: %w", cmp.Or(last, err))
-	}
-	return nil
+	return controlplane.AwaitAPIServer(ctx, p.Management.Ready)
 }
 
 // Remove stops all processes and deletes all files, also after an interrupt.

@@ -1,6 +1,7 @@
 package controlplane
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"net/http"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
@@ -102,4 +104,18 @@ func adminConfig(a *Authorities, e Endpoint, c clock.PassiveClock) (*rest.Config
 		},
 		QPS: -1,
 	}, nil
+}
+
+// AwaitAPIServer repeats a request until it succeeds or ctx ends. Then it returns the last error of the request.
+func AwaitAPIServer(ctx context.Context, request func(context.Context) error) error {
+	const interval = 100 * time.Millisecond
+	var last error
+	err := wait.PollUntilContextCancel(ctx, interval, true, func(ctx context.Context) (bool, error) {
+		last = request(ctx)
+		return last == nil, nil
+	})
+	if err != nil {
+		return fmt.Errorf("wait for the API server: %w", cmp.Or(last, err))
+	}
+	return nil
 }

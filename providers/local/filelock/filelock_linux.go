@@ -103,20 +103,9 @@ func open(path string) (*os.File, error) {
 }
 
 func flock(f *os.File, how int) error {
-	conn, err := f.SyscallConn()
-	if err != nil {
-		return err
-	}
-	var result error
-	if err := conn.Control(func(fd uintptr) {
-		for {
-			result = unix.Flock(int(fd), how)
-			if !errors.Is(result, unix.EINTR) {
-				return
-			}
+	for {
+		if err := unix.Flock(int(f.Fd()), how); !errors.Is(err, unix.EINTR) { //nolint:gosec // a descriptor fits
+			return err
 		}
-	}); err != nil {
-		return err
 	}
-	return result
 }

@@ -16,6 +16,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
@@ -220,7 +221,7 @@ func (r *router) loopbackAddresses() []string {
 	all := []string{net.JoinHostPort("127.0.0.1", r.apiPort)}
 	for _, m := range r.Mirrors {
 		if u := urlOf(m); imagemirror.IsLoopback(u.Hostname()) {
-			all = append(all, strings.Replace(addressOf(u), "localhost", "127.0.0.1", 1))
+			all = append(all, strings.Replace(httpclient.HostPort(u), "localhost", "127.0.0.1", 1))
 		}
 	}
 	return text.Distinct(all)

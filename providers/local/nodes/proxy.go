@@ -15,6 +15,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/text"
 )
@@ -87,7 +88,9 @@ func pullProxy(s Settings, password string, next func(*http.Request) (*url.URL, 
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, err error) { tunnel(w, nil, err) },
 	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		mirrored := slices.ContainsFunc(s.Mirrors, func(m imagemirror.Mirror) bool { return addressOf(urlOf(m)) == addressOf(r.URL) })
+		mirrored := slices.ContainsFunc(s.Mirrors, func(m imagemirror.Mirror) bool {
+			return httpclient.HostPort(urlOf(m)) == httpclient.HostPort(r.URL)
+		})
 		switch {
 		case subtle.ConstantTimeCompare([]byte(r.Header.Get("Proxy-Authorization")), []byte(basic(proxyUser, password))) != 1:
 			w.WriteHeader(http.StatusProxyAuthRequired)
@@ -115,7 +118,7 @@ func dialThrough(ctx context.Context, address string, next func(*http.Request) (
 	case proxy == nil:
 		return dialer.DialContext(ctx, "tcp", address)
 	}
-	c, err := dialer.DialContext(ctx, "tcp", addressOf(proxy))
+	c, err := dialer.DialContext(ctx, "tcp", httpclient.HostPort(proxy))
 	if err != nil {
 		return nil, err
 	}

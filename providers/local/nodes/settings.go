@@ -2,7 +2,6 @@ package nodes
 
 import (
 	"fmt"
-	"net"
 	"net/url"
 	"os"
 	"os/exec"
@@ -32,17 +31,6 @@ func urlOf(m imagemirror.Mirror) *url.URL {
 		return &url.URL{}
 	}
 	return u
-}
-
-// addressOf returns the host and the port of a URL.
-func addressOf(u *url.URL) string {
-	switch {
-	case u.Port() != "":
-		return u.Host
-	case u.Scheme == "http":
-		return net.JoinHostPort(u.Hostname(), "80")
-	}
-	return net.JoinHostPort(u.Hostname(), "443")
 }
 
 // systemProgram is a program that must be installed on this machine.

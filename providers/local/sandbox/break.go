@@ -9,7 +9,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/wait"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/tools/clientcmd"
 
@@ -66,20 +65,16 @@ func Repair(ctx context.Context, dir, cluster string) error {
 	if err := controlplane.Repair(ctx, plane); err != nil {
 		return err
 	}
-	var last error
-	err = wait.PollUntilContextTimeout(ctx, readyEvery, readyTimeout, true, func(ctx context.Context) (bool, error) {
-		client, nodes, err := nodesOf(ctx, plane, true)
-		last = err
+	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
+	defer cancel()
+	return controlplane.AwaitAPIServer(ctx, func(ctx context.Context) error {
+		client, nodes, failed := nodesOf(ctx, plane, true)
 		for _, n := range nodes {
 			_, err := client.PatchStatus(ctx, n.name, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, n.annotation, running[n.annotation]))
-			last = errors.Join(last, err)
+			failed = errors.Join(failed, err)
 		}
-		return last == nil, nil
+		return failed
 	})
-	if err != nil {
-		return fmt.Errorf("wait for the API server: %w", cmp.Or(last, err))
-	}
-	return nil
 }
 
 // node is a Node with the key of running that applies to it.
