@@ -46,17 +46,18 @@ func run(ctx context.Context, dir, health string) error {
 	if err != nil {
 		return err
 	}
-	options := controllers.Options{StateDir: dir, Log: log}
-	if options.Binaries, err = sandbox.Binaries(dir); err != nil {
+	settings, err := sandbox.ReadSettings(dir)
+	if err != nil {
 		return err
 	}
-	if settings := sandbox.Nodes(dir); settings != nil {
-		if options.Nodes, err = nodes.Process(*settings, options.Binaries.Node); err != nil {
+	options := controllers.Options{StateDir: dir, Binaries: settings.Binaries, Log: log}
+	if settings.Nodes != nil {
+		if options.Nodes, err = nodes.Process(*settings.Nodes, settings.Binaries.Node); err != nil {
 			return err
 		}
 	}
 	options.InMemory.Public, options.InMemory.Private = sandbox.InMemoryHosts(dir)
-	if sandbox.Audited(dir) {
+	if settings.Audit {
 		options.AuditPolicy = sandbox.AuditPolicy
 	}
 	if err := os.MkdirAll(filepath.Join(dir, "clusters"), 0o700); err != nil {

@@ -107,8 +107,8 @@ func (l layout) marked() (bool, error) {
 	return err == nil, nil
 }
 
-// settings are the settings that the supervisor needs.
-type settings struct {
+// Settings are what the supervisor and the local provider need to know of a sandbox.
+type Settings struct {
 	Binaries assets.Binaries `json:"binaries"`
 	// Controller and Provider are command lines. The address of the health endpoint is
 	// appended as --health-addr.
@@ -121,7 +121,7 @@ type settings struct {
 }
 
 // upstream returns the Cluster API controllers that the sandbox runs.
-func (s settings) upstream() []clusterapi.Controller {
+func (s Settings) upstream() []clusterapi.Controller {
 	if len(s.Binaries.Providers) == 0 {
 		return []clusterapi.Controller{clusterapi.Core}
 	}
@@ -145,39 +145,25 @@ func InMemoryHosts(dir string) (public, private string) {
 // ErrNone means that there is no sandbox in the directory.
 var ErrNone = errors.New("no sandbox found")
 
-func (l layout) readSettings() (settings, error) {
+func (l layout) readSettings() (Settings, error) {
 	data, err := os.ReadFile(l.settings())
 	if errors.Is(err, fs.ErrNotExist) {
-		return settings{}, fmt.Errorf("%w in %s; start one with 'refloat sandbox up'", ErrNone, l)
+		return Settings{}, fmt.Errorf("%w in %s; start one with 'refloat sandbox up'", ErrNone, l)
 	}
-	var s settings
+	var s Settings
 	if err == nil {
 		err = json.Unmarshal(data, &s)
 	}
 	if err != nil {
-		return settings{}, fmt.Errorf("read the settings of the sandbox: %s: %w", l.settings(), err)
+		return Settings{}, fmt.Errorf("read the settings of the sandbox: %s: %w", l.settings(), err)
 	}
 	return s, nil
 }
 
-// Binaries returns the programs with which the sandbox in a directory was started, or ErrNone.
-func Binaries(dir string) (assets.Binaries, error) {
-	s, err := layout(dir).readSettings()
-	return s.Binaries, err
-}
+// ReadSettings returns the settings with which the sandbox in a directory was started. Without a sandbox, they are
+// empty, and the error is ErrNone.
+func ReadSettings(dir string) (Settings, error) { return layout(dir).readSettings() }
 
-// Nodes returns the settings for nodes with containers of the sandbox in a directory; nil if it has none.
-func Nodes(dir string) *nodes.Settings {
-	s, _ := layout(dir).readSettings() // a new sandbox has none
-	return s.Nodes
-}
-
-// Audited reports whether the sandbox in a directory keeps audit logs.
-func Audited(dir string) bool {
-	s, err := layout(dir).readSettings()
-	return err == nil && s.Audit
-}
-
-func (l layout) writeSettings(s settings) error {
+func (l layout) writeSettings(s Settings) error {
 	return process.WriteJSON(l.settings(), s)
 }

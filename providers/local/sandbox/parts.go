@@ -32,7 +32,7 @@ var AuditPolicy []byte
 // replaces the processes of the other.
 type parts struct {
 	layout   layout
-	settings settings
+	settings Settings
 	clock    clock.WithTicker
 	log      logr.Logger
 }

@@ -355,7 +355,7 @@ func TestEnvironmentHasNoTokens(t *testing.T) {
 	t.Setenv("AWS_SECRET_ACCESS_KEY", "canary")
 	t.Setenv("HOME", "/home/ada")
 	t.Setenv(httpclient.AllowEnv, "")
-	if env := (parts{settings: settings{Untrusted: true}}).environment(); !slices.Contains(env, httpclient.AllowEnv+"=") {
+	if env := (parts{settings: Settings{Untrusted: true}}).environment(); !slices.Contains(env, httpclient.AllowEnv+"=") {
 		t.Errorf("the sandbox of refloat try may reach this machine: %v", env)
 	}
 	if env := (parts{}).environment(); slices.Contains(env, "AWS_SECRET_ACCESS_KEY=canary") || !slices.Contains(env, "HOME=/home/ada") {
@@ -366,15 +366,15 @@ func TestEnvironmentHasNoTokens(t *testing.T) {
 // TestAudited checks that a repair of a sandbox keeps its audit setting.
 func TestAudited(t *testing.T) {
 	l := layout(t.TempDir())
-	if Audited(l.dir()) {
+	if got, err := ReadSettings(l.dir()); got.Audit || !errors.Is(err, ErrNone) {
 		t.Error("audited without a sandbox")
 	}
 	for _, want := range []bool{true, false} {
-		if err := l.writeSettings(settings{Audit: want}); err != nil {
+		if err := l.writeSettings(Settings{Audit: want}); err != nil {
 			t.Fatal(err)
 		}
-		if got := Audited(l.dir()); got != want {
-			t.Errorf("audited %t, want %t", got, want)
+		if got, err := ReadSettings(l.dir()); got.Audit != want || err != nil {
+			t.Errorf("audited %t, want %t: %v", got.Audit, want, err)
 		}
 	}
 }

@@ -162,7 +162,7 @@ func (u *upper) programs(ctx context.Context) error {
 	if err := u.parts.layout.stop(ctx, Supervisor, stopGrace); err != nil {
 		return err
 	}
-	u.parts.settings = settings{
+	u.parts.settings = Settings{
 		Binaries:   binaries,
 		Controller: u.options.Controller,
 		Provider:   u.options.Provider,

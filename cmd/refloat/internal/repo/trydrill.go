@@ -73,7 +73,7 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 	if err := r.started(); err != nil {
 		return "", err
 	}
-	binaries, err := sandbox.Binaries(dir)
+	settings, err := sandbox.ReadSettings(dir)
 	if err != nil {
 		return "", err
 	}
@@ -86,8 +86,8 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 			return "", cli.Explain(err, "write bootstrap Secret "+s.Name)
 		}
 	}
-	r.Say("✔ %-10s %7s  Cluster API and Kubernetes %s", "Sandbox", text.Seconds(time.Since(began)), binaries.Version)
-	return binaries.Version, nil
+	r.Say("✔ %-10s %7s  Cluster API and Kubernetes %s", "Sandbox", text.Seconds(time.Since(began)), settings.Binaries.Version)
+	return settings.Binaries.Version, nil
 }
 
 // Drill implements try.Driller. It also writes the report to --report-dir.

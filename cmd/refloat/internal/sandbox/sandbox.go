@@ -106,10 +106,11 @@ and kwok. If that fails, or with REFLOAT_OFFLINE=1, it builds them, which takes 
 			if err != nil {
 				return err
 			}
+			before, _ := sandbox.ReadSettings(dir) // a new sandbox has none
 			if !cmd.Flags().Changed("audit") {
-				o.audit = sandbox.Audited(dir) // keep the setting when the sandbox is repaired
+				o.audit = before.Audit // keep the setting when the sandbox is repaired
 			}
-			if kept := sandbox.Nodes(dir); kept != nil && !cmd.Flags().Changed("nodes") && !o.nodes.given() {
+			if kept := before.Nodes; kept != nil && !cmd.Flags().Changed("nodes") && !o.nodes.given() {
 				o.nodes = NodeFlags{containers: true, Egress: kept.Egress, Mirrors: kept.Mirrors, ports: kept.Ports}
 			}
 			return o.run(cmd.Context(), env, dir)
@@ -166,11 +167,12 @@ func (o *sandboxUpOptions) run(ctx context.Context, env cli.Env, dir string) err
 	if err != nil {
 		return fmt.Errorf("sandbox up: %w", err)
 	}
-	binaries, err := sandbox.Binaries(dir)
+	settings, err := sandbox.ReadSettings(dir)
 	if err != nil {
 		return err
 	}
-	env.Say("the sandbox is up after %s, for clusters with Kubernetes %s; to use it:", text.Seconds(time.Since(began)), binaries.Version)
+	env.Say("the sandbox is up after %s, for clusters with Kubernetes %s; to use it:",
+		text.Seconds(time.Since(began)), settings.Binaries.Version)
 	return env.Result("export KUBECONFIG=%s", sandbox.Kubeconfig(dir))
 }
 
