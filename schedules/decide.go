@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/deadline"
 )
 
 // State is the state of a plan's cluster.
@@ -346,11 +347,7 @@ func (d *decider) again() {
 	}
 }
 
-func (d *Decision) sooner(at time.Time) {
-	if d.Again.IsZero() || at.Before(d.Again) {
-		d.Again = at
-	}
-}
+func (d *Decision) sooner(at time.Time) { d.Again = deadline.Earlier(d.Again, at) }
 
 func opposite(d v1beta1.Direction) v1beta1.Direction {
 	if d == v1beta1.DirectionTeardown {

@@ -96,8 +96,8 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"late, beyond the deadline":         {now: "2026-11-30 21:01", want: Record, results: []string{"Teardown Missed"}, again: "2026-12-01 08:00"},
 		"off for a weekend":                 {now: "2026-12-07 06:00", want: Record, results: []string{"Teardown Missed", "Rebuild Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 07:00") }},
 		"a rebuild until the next teardown": {now: "2026-12-07 19:59", want: Request, due: "Rebuild 2026-12-07T08:00", results: []string{"Teardown Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 12:00") }},
-		"a longer deadline":                 {now: "2026-11-30 22:59", want: Request, spec: deadline(3 * time.Hour)},
-		"no deadline for what is down":      {now: "2026-11-30 19:59", want: Request, spec: deadline(time.Minute), seen: state(Down)},
+		"a longer deadline":                 {now: "2026-11-30 22:59", want: Request, spec: startingDeadline(3 * time.Hour)},
+		"no deadline for what is down":      {now: "2026-11-30 19:59", want: Request, spec: startingDeadline(time.Minute), seen: state(Down)},
 		"too late to recreate": {
 			now: "2026-11-30 09:01", want: Record, results: []string{"Rebuild Missed"}, spec: recreates, seen: state(Up),
 		},
@@ -213,7 +213,7 @@ func decideCases(t *testing.T) map[string]decideCase {
 	}
 }
 
-func deadline(d time.Duration) func(*v1beta1.RecoveryScheduleSpec) {
+func startingDeadline(d time.Duration) func(*v1beta1.RecoveryScheduleSpec) {
 	return func(s *v1beta1.RecoveryScheduleSpec) { s.StartingDeadline = within(d) }
 }
 

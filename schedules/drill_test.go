@@ -31,7 +31,7 @@ func TestDecideDrill(t *testing.T) {
 		"once":                              {now: "2026-12-01 03:01", want: Rest, seen: func(o *Observed) { o.Drill = done(t, first, "Requested") }, again: "2027-01-01 03:00"},
 		"late, within":                      {now: "2026-12-01 14:59", want: Request},
 		"late, beyond":                      {now: "2026-12-01 15:01", want: Record, outcome: v1beta1.OutcomeMissed, again: "2027-01-01 03:00"},
-		"with a deadline for deletions":     {now: "2026-12-01 04:01", spec: deadline(time.Minute), want: Request},
+		"with a deadline for deletions":     {now: "2026-12-01 04:01", spec: startingDeadline(time.Minute), want: Request},
 		"before the plan":                   {now: "2026-12-01 03:30", seen: func(o *Observed) { o.Since = at(t, "2026-12-01 03:10") }, want: Rest},
 		"with a hold":                       {now: first, seen: func(o *Observed) { o.Holds = []Hold{{Name: "h", Until: at(t, "2026-12-02 00:00")}} }, want: Request},
 		"with a hold of all automatic runs": {now: first, seen: func(o *Observed) { o.Holds = []Hold{{Name: "h", Until: Forever, Automatic: true}} }, want: Rest, again: "2026-12-01 03:30"},

@@ -40,7 +40,7 @@ func Updates[T client.Object](passes func(before, after T) bool) func(event.Upda
 }
 
 // OnChange returns a handler that calls add with each object that was created, updated or deleted.
-func OnChange(add func(context.Context, client.Object, Queue)) handler.EventHandler {
+func OnChange(add func(context.Context, client.Object, Queue)) handler.Funcs {
 	return handler.Funcs{
 		CreateFunc: func(ctx context.Context, e event.CreateEvent, q Queue) { add(ctx, e.Object, q) },
 		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q Queue) { add(ctx, e.ObjectNew, q) },

@@ -139,15 +139,13 @@ func clients(mgr ctrl.Manager, access *rest.Config) (client.Client, client.Reade
 	if access == nil {
 		return mgr.GetClient(), mgr.GetAPIReader(), nil
 	}
-	direct, err := client.New(access, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
+	options := client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()}
+	direct, err := client.New(access, options)
 	if err != nil {
 		return nil, nil, fmt.Errorf("set up the schedule controller: connect to the management cluster: %w", err)
 	}
-	cached, err := client.New(access, client.Options{
-		Scheme: mgr.GetScheme(),
-		Mapper: mgr.GetRESTMapper(),
-		Cache:  &client.CacheOptions{Reader: mgr.GetCache()},
-	})
+	options.Cache = &client.CacheOptions{Reader: mgr.GetCache()}
+	cached, err := client.New(access, options)
 	if err != nil {
 		return nil, nil, fmt.Errorf("set up the schedule controller: connect to the management cluster: %w", err)
 	}

@@ -73,14 +73,12 @@ func gathered(cached client.Reader, of handler.MapFunc) handler.EventHandler {
 			q.AddAfter(request, time.Duration(schedule.Status.PlanCount)*delayPerPlan)
 		}
 	}
-	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q ctrlopts.Queue) { add(ctx, e.Object, q) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q ctrlopts.Queue) {
-			add(ctx, e.ObjectOld, q) // a plan may have lost the selected labels
-			add(ctx, e.ObjectNew, q)
-		},
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q ctrlopts.Queue) { add(ctx, e.Object, q) },
+	h := ctrlopts.OnChange(add)
+	h.UpdateFunc = func(ctx context.Context, e event.UpdateEvent, q ctrlopts.Queue) {
+		add(ctx, e.ObjectOld, q) // a plan may have lost the selected labels
+		add(ctx, e.ObjectNew, q)
 	}
+	return h
 }
 
 func requestFor(namespace, name string) reconcile.Request {
