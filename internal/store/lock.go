@@ -5,7 +5,6 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
-	"strings"
 	"sync"
 	"time"
 
@@ -93,42 +92,21 @@ func (b *lockable) lock(ctx context.Context) (lock objectLock, err error) {
 // refused reports whether the server would give the same error again.
 func refused(err error) bool { return refuses(minio.ToErrorResponse(err).StatusCode) }
 
-// versions returns the versions and delete markers with a prefix, the newest of each name first.
-func (b *lockable) versions(ctx context.Context, c minio.Core, prefix string) (all []minio.ObjectInfo, err error) {
-	options := minio.ListObjectsOptions{Prefix: b.prefix + prefix, Recursive: prefix != "", WithVersions: true}
-	for o := range c.ListObjectsIter(ctx, b.name, options) {
-		if o.Err != nil {
-			return nil, o.Err
-		}
-		if all = append(all, o); len(all) > maxNames {
-			return nil, errTooMany
-		}
-	}
-	return all, ctx.Err() // a canceled listing ends without an error
-}
-
-func (b *lockable) list(ctx context.Context, prefix string) (names []string, err error) {
-	if lock, err := b.lock(ctx); err != nil {
+func (b *lockable) list(ctx context.Context, prefix string) ([]string, error) {
+	lock, err := b.lock(ctx)
+	if err != nil {
 		return nil, err
-	} else if !lock.enabled {
-		return b.bucket.list(ctx, prefix)
 	}
-	err = b.with(ctx, "", func(c minio.Core) error {
-		all, err := b.versions(ctx, c, prefix)
-		for _, o := range all {
-			if !o.IsDeleteMarker {
-				names = append(names, strings.TrimPrefix(o.Key, b.prefix))
-			}
-		}
-		return err
-	})
-	return names, err
+	return b.names(ctx, prefix, lock.enabled)
 }
 
 // eachVersion calls do for the versions and delete markers of a file, the newest first, until that is done.
 func (b *lockable) eachVersion(ctx context.Context, name string, do func(minio.Core, minio.ObjectInfo) (done bool, err error)) error {
 	return b.with(ctx, name, func(c minio.Core) error {
-		all, err := b.versions(ctx, c, name)
+		var all []minio.ObjectInfo
+		if err := b.each(ctx, c, name, true, func(o minio.ObjectInfo) { all = append(all, o) }); err != nil {
+			return err
+		}
 		for _, o := range all {
 			if o.Key != b.prefix+name {
 				continue
@@ -137,7 +115,7 @@ func (b *lockable) eachVersion(ctx context.Context, name string, do func(minio.C
 				return err
 			}
 		}
-		return err
+		return nil
 	})
 }
 

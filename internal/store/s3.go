@@ -89,19 +89,36 @@ func (b bucket) put(ctx context.Context, name string, file []byte) error {
 	})
 }
 
-func (b bucket) list(ctx context.Context, prefix string) (names []string, err error) {
+func (b bucket) list(ctx context.Context, prefix string) ([]string, error) {
+	return b.names(ctx, prefix, false)
+}
+
+// names returns the names with a prefix. With versions, it also returns those that a delete marker hides.
+func (b bucket) names(ctx context.Context, prefix string, versions bool) (names []string, err error) {
 	err = b.with(ctx, "", func(c minio.Core) error {
-		for o := range c.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix + prefix, Recursive: prefix != ""}) {
-			if o.Err != nil {
-				return o.Err
+		return b.each(ctx, c, prefix, versions, func(o minio.ObjectInfo) {
+			if !o.IsDeleteMarker {
+				names = append(names, strings.TrimPrefix(o.Key, b.prefix))
 			}
-			if names = append(names, strings.TrimPrefix(o.Key, b.prefix)); len(names) > maxNames {
-				return errTooMany
-			}
-		}
-		return ctx.Err() // a canceled listing ends without an error
+		})
 	})
 	return names, err
+}
+
+// each visits the objects with a prefix, or their versions and delete markers, the newest of each name first.
+func (b bucket) each(ctx context.Context, c minio.Core, prefix string, versions bool, visit func(minio.ObjectInfo)) error {
+	options := minio.ListObjectsOptions{Prefix: b.prefix + prefix, Recursive: prefix != "", WithVersions: versions}
+	count := 0
+	for o := range c.ListObjectsIter(ctx, b.name, options) {
+		if o.Err != nil {
+			return o.Err
+		}
+		if count++; count > maxNames {
+			return errTooMany
+		}
+		visit(o)
+	}
+	return ctx.Err() // a canceled listing ends without an error
 }
 
 func (b bucket) get(ctx context.Context, name string, limit int64) (file []byte, err error) {
