@@ -15,6 +15,7 @@ import (
 	certutil "k8s.io/client-go/util/cert"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
 // Webhook is the address of a controller's webhooks.
@@ -56,13 +57,12 @@ func (w Webhook) url(path string) string {
 const (
 	certFile = "tls.crt"
 	keyFile  = "tls.key"
-	caFile   = "ca.crt"
 )
 
 // ServingCertificate creates a serving certificate for the loopback interface in dir, unless it
 // exists, and returns its CA bundle.
 func ServingCertificate(dir string) ([]byte, error) {
-	ca, err := os.ReadFile(filepath.Join(dir, caFile))
+	ca, err := os.ReadFile(filepath.Join(dir, certFile)) // it has the CA, too
 	if err == nil {
 		return ca, nil
 	}
@@ -76,14 +76,9 @@ func ServingCertificate(dir string) ([]byte, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("create the webhook certificate: %w", err)
 	}
-	// The CA bundle is written last. If it exists, the other files exist, too.
-	for _, f := range []struct {
-		name    string
-		content []byte
-	}{{keyFile, key}, {certFile, cert}, {caFile, cert}} {
-		if err := os.WriteFile(filepath.Join(dir, f.name), f.content, 0o600); err != nil {
-			return nil, fmt.Errorf("write the webhook certificate: %w", err)
-		}
+	if err := process.WriteFile(filepath.Join(dir, keyFile), key); err != nil {
+		return nil, err
 	}
-	return cert, nil
+	// The certificate is written last. If it exists, the key exists, too.
+	return cert, process.WriteFile(filepath.Join(dir, certFile), cert)
 }
