@@ -61,7 +61,12 @@ func (a *Access) Loader() clientcmd.ClientConfig {
 func (a *Access) Home() (string, error) {
 	unnamed := *a
 	unnamed.Namespace = ""
-	namespace, _, err := unnamed.Loader().Namespace()
+	return unnamed.CurrentNamespace()
+}
+
+// CurrentNamespace returns the namespace of --namespace, or else that of the context.
+func (a *Access) CurrentNamespace() (string, error) {
+	namespace, _, err := a.Loader().Namespace()
 	if err != nil {
 		return "", a.Unusable(err)
 	}
@@ -108,9 +113,9 @@ func (a *Access) Connect() (client.WithWatch, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
-	namespace, _, err := a.Loader().Namespace()
+	namespace, err := a.CurrentNamespace()
 	if err != nil {
-		return nil, "", a.Unusable(err)
+		return nil, "", err
 	}
 	c, err := ClientFor(config)
 	return c, namespace, err

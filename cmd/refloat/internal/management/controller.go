@@ -215,7 +215,7 @@ const ownNamespace = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 
 // election sets the namespace for the Lease of the leader election: that of the accounts, of the pod or
 // of the context. Without the Lease, two controllers would take over each other's runs.
-func (o *controllerOptions) election(env cli.Env) error {
+func (o *controllerOptions) election(env cli.Env) (err error) {
 	o.elect = o.elect && o.sandboxDir == ""
 	o.ShardLeasesIn = o.accountsIn // the Leases of the leader and of the shards are in one namespace
 	if o.Role.IsShard() && !o.elect {
@@ -228,12 +228,8 @@ func (o *controllerOptions) election(env cli.Env) error {
 		o.ShardLeasesIn = strings.TrimSpace(string(own))
 		return nil
 	}
-	namespace, _, err := env.Loader().Namespace()
-	if err != nil {
-		return cli.UsageError("read kubeconfig: %w", err)
-	}
-	o.ShardLeasesIn = namespace
-	return nil
+	o.ShardLeasesIn, err = env.CurrentNamespace()
+	return err
 }
 
 func (o *controllerOptions) cache() (string, error) {

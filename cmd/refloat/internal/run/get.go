@@ -74,9 +74,9 @@ func getObjects(ctx context.Context, env cli.Env, noun string, o getOptions) err
 	if err != nil {
 		return err
 	}
-	namespace, _, err := env.Loader().Namespace()
+	namespace, err := env.CurrentNamespace()
 	if err != nil {
-		return env.Unusable(err)
+		return err
 	}
 	if o.all {
 		namespace = metav1.NamespaceAll

@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -99,13 +97,12 @@ func showStatus(ctx context.Context, env cli.Env, c client.Reader, o statusOptio
 }
 
 func writeStatus(w io.Writer, clusters []status.Cluster, namespaces bool, now time.Time) error {
-	var b bytes.Buffer
-	table := tabwriter.NewWriter(&b, 0, 0, 3, ' ', 0)
+	var rows [][]string
 	line := func(cells ...string) {
 		if !namespaces {
 			cells = cells[1:]
 		}
-		fmt.Fprintln(table, strings.Join(cells, "\t"))
+		rows = append(rows, cells)
 	}
 	line("NAMESPACE", "PLAN", "STATE", "UNTIL", "RECOVERABLE", "RECOVERY TIME", "NOTE")
 	recoverable := map[metav1.ConditionStatus]string{metav1.ConditionTrue: "yes", metav1.ConditionFalse: "no"}
@@ -126,7 +123,8 @@ func writeStatus(w io.Writer, clusters []status.Cluster, namespaces bool, now ti
 		}
 		line(c.Namespace, c.Plan, string(c.State), until, rebuilt, took, cmp.Or(text.Line(c.Note(), maxNote), "-"))
 	}
-	if err := table.Flush(); err != nil {
+	var b bytes.Buffer
+	if err := cli.WriteTable(&b, rows); err != nil {
 		return err
 	}
 	_, err := w.Write(report.Printable(b.Bytes()))

@@ -20,8 +20,8 @@ func ServeUI(ctx context.Context, env cli.Env, all bool) error {
 	}
 	o := ui.Options{Config: config, Connect: cli.ClientFor, Clock: clock.RealClock{}, Preload: true}
 	if !all {
-		if o.Namespace, _, err = env.Loader().Namespace(); err != nil {
-			return cli.UsageError("read kubeconfig: %w", err)
+		if o.Namespace, err = env.CurrentNamespace(); err != nil {
+			return err
 		}
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
