@@ -1,14 +1,13 @@
 package ui
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/watchcache"
 )
 
 // checkedCache is the only way from a viewer to the cache of the controller. It answers a list from that cache
@@ -35,19 +34,9 @@ func (c checkedCache) List(ctx context.Context, list client.ObjectList, options 
 	if c.cache.List(ctx, list, options...) != nil { // such as for a version that the cluster does not serve
 		return c.Reader.List(ctx, list, options...)
 	}
-	return sortByName(list)
-}
-
-// sortByName gives a list the order of an API server, so that a view does not change with every update.
-func sortByName(list client.ObjectList) error {
 	items, err := meta.ExtractList(list)
 	if err != nil {
 		return fmt.Errorf("sort a cached list: %w", err)
 	}
-	slices.SortFunc(items, func(a, b runtime.Object) int {
-		x, _ := a.(client.Object)
-		y, _ := b.(client.Object)
-		return cmp.Or(cmp.Compare(x.GetNamespace(), y.GetNamespace()), cmp.Compare(x.GetName(), y.GetName()))
-	})
-	return meta.SetList(list, items)
+	return watchcache.SetSorted(list, items)
 }

@@ -13,7 +13,6 @@ import (
 	"html/template"
 	"net"
 	"net/http"
-	"net/netip"
 	"net/url"
 	"sync"
 	"time"
@@ -25,6 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/fleet/status"
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -193,19 +193,12 @@ func withHeaders(next http.Handler) http.Handler {
 // machine, and the browser then treats the page as a part of that site.
 func onlyLoopback(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !isLoopback(r.Host) {
+		if host := (&url.URL{Host: r.Host}).Hostname(); !imagemirror.IsLoopback(host) {
 			http.Error(w, "This page only answers for localhost.", http.StatusMisdirectedRequest)
 			return
 		}
 		next.ServeHTTP(w, r)
 	})
-}
-
-// isLoopback reports whether HOST or HOST:PORT names this machine without the help of DNS.
-func isLoopback(address string) bool {
-	host := (&url.URL{Host: address}).Hostname()
-	ip, err := netip.ParseAddr(host)
-	return host == "localhost" || err == nil && ip.IsLoopback()
 }
 
 // Serve serves a page until ctx ends.

@@ -64,7 +64,7 @@ func (r *Reader) List(ctx context.Context, list client.ObjectList, options ...cl
 	}
 	q := query{fmt.Sprintf("%T", list), o.Namespace, raw.LabelSelector, raw.FieldSelector}
 	if items, ok := r.lookUp(q); ok {
-		return meta.SetList(list, items)
+		return SetSorted(list, items)
 	}
 	empty, _ := list.DeepCopyObject().(client.ObjectList)
 	if err := r.Reader.List(ctx, list, options...); err != nil {
@@ -90,18 +90,11 @@ func (r *Reader) lookUp(q query) ([]runtime.Object, bool) {
 		return nil, false
 	}
 	entry.used = r.clock.Now()
-	names := make([]types.NamespacedName, 0, len(entry.items))
-	for name := range entry.items {
+	var items []runtime.Object
+	for name, item := range entry.items {
 		if q.namespace == "" || name.Namespace == q.namespace {
-			names = append(names, name)
+			items = append(items, item)
 		}
-	}
-	slices.SortFunc(names, func(a, b types.NamespacedName) int {
-		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
-	})
-	items := make([]runtime.Object, len(names))
-	for i, name := range names {
-		items[i] = entry.items[name]
 	}
 	return items, true
 }
@@ -177,4 +170,14 @@ func (r *Reader) apply(entry *cached, event watch.EventType, o client.Object) {
 	case watch.Deleted:
 		delete(entry.items, client.ObjectKeyFromObject(o))
 	}
+}
+
+// SetSorted fills a list with items in the order of an API server, so that a view does not change with every update.
+func SetSorted(list client.ObjectList, items []runtime.Object) error {
+	slices.SortFunc(items, func(a, b runtime.Object) int {
+		x, _ := a.(client.Object)
+		y, _ := b.(client.Object)
+		return cmp.Or(cmp.Compare(x.GetNamespace(), y.GetNamespace()), cmp.Compare(x.GetName(), y.GetName()))
+	})
+	return meta.SetList(list, items)
 }
