@@ -8,6 +8,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/fleet/backup"
 )
@@ -23,7 +24,7 @@ type Drill struct {
 	// Version is that of Kubernetes for the Plane.
 	Version string
 	// Connect is the same as in Plane.
-	Connect func(kubeconfig string) (*backup.Management, error)
+	Connect func(*rest.Config) (*backup.Management, error)
 	// Open returns the backup to restore into a cluster.
 	Open func(context.Context, *backup.Management) (*backup.Backup, error)
 	// Step announces a step, and returns the function that takes its result.

@@ -32,8 +32,8 @@ const (
 // Plane is the temporary cluster of refloat management drill. It has only etcd and an API
 // server, so nothing acts on the restored objects and credentials.
 type Plane struct {
-	// Connect returns the client for a kubeconfig file. It is required.
-	Connect func(kubeconfig string) (*backup.Management, error)
+	// Connect returns the client for a configuration. It is required.
+	Connect func(*rest.Config) (*backup.Management, error)
 	// Management is the temporary cluster, after Start.
 	Management *backup.Management
 
@@ -70,7 +70,9 @@ func (p *Plane) Start(ctx context.Context, say func(string, ...any), version str
 	if err != nil {
 		return err
 	}
-	if err := p.connect(plane); err != nil {
+	p.config = plane.AdminConfig()
+	p.config.WarningHandler = rest.NoWarnings{} // they are about the definitions of providers
+	if p.Management, err = p.Connect(plane.AdminConfig()); err != nil {
 		return err
 	}
 	policies, err := admission.All()
@@ -101,21 +103,6 @@ func (p *Plane) claimWork(ctx context.Context) error {
 	}
 	cleaner := process.Spec{Name: "cleaner", Path: program, Args: []string{program, "sandbox", "clean-drill", p.work}, Env: os.Environ()}
 	_, _, err = process.Start(ctx, p.work, cleaner, time.Now())
-	return err
-}
-
-func (p *Plane) connect(plane *controlplane.Plane) error {
-	kubeconfig, err := plane.Kubeconfig(controlplane.Admin)
-	if err != nil {
-		return err
-	}
-	file := filepath.Join(p.work, "kubeconfig")
-	if err := os.WriteFile(file, kubeconfig, 0o600); err != nil {
-		return err
-	}
-	p.config = plane.AdminConfig()
-	p.config.WarningHandler = rest.NoWarnings{} // they are about the definitions of providers
-	p.Management, err = p.Connect(file)
 	return err
 }
 

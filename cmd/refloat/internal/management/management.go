@@ -43,6 +43,10 @@ func wholeCluster(a *cli.Access) (*backup.Management, error) {
 	if err := rest.LoadTLSFiles(config); err != nil {
 		return nil, a.Unusable(err)
 	}
+	return managementAt(config)
+}
+
+func managementAt(config *rest.Config) (*backup.Management, error) {
 	config.QPS = -1                           // the package limits concurrent requests
 	config.WarningHandler = rest.NoWarnings{} // they are about objects that the old cluster accepted
 	c, err := cli.PlainClient(config)

@@ -54,7 +54,7 @@ func (d *managementDrill) run(ctx context.Context, backups string) error {
 	}
 	result, err := (&drill.Drill{
 		Live: live, Version: d.version, Say: d.Say, Explain: cli.Explain, Mask: cli.WithoutSecrets,
-		Connect: func(file string) (*backup.Management, error) { return wholeCluster(&cli.Access{Kubeconfig: file}) },
+		Connect: managementAt,
 		Open: func(ctx context.Context, m *backup.Management) (*backup.Backup, error) {
 			return openBackup(ctx, d.Env, m, backups, &d.keys)
 		},
