@@ -2,16 +2,10 @@ package forwarder
 
 import (
 	"context"
-	"crypto/ecdsa"
-	"crypto/elliptic"
 	"crypto/hmac"
-	"crypto/rand"
 	"crypto/sha256"
-	"crypto/x509"
-	"crypto/x509/pkix"
 	"encoding/hex"
 	"encoding/json"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -23,6 +17,8 @@ import (
 	"strconv"
 	"time"
 
+	"k8s.io/client-go/util/cert"
+
 	"github.com/refloat-dev/refloat/internal/atomicfile"
 )
 
@@ -31,6 +27,8 @@ const (
 	credentialsDir = "credentials"
 	// The default port is in this range, below those of the sandbox and of outgoing connections.
 	firstPort, ports = 17000, 3000
+	// validity is long, because kubeconfigs have a copy of the certificate.
+	validity = 20 * 365 * 24 * time.Hour
 )
 
 // State is the port and the key of a user's forwarder. Its directory also has the current credentials.
@@ -76,7 +74,7 @@ func Create(ctx context.Context, dir string, port int) (*State, error) {
 	return s, write(filepath.Join(dir, stateFile), s, os.Rename)
 }
 
-func (s *State) generate(ctx context.Context) error {
+func (s *State) generate(ctx context.Context) (err error) {
 	for tries := 0; s.Port == 0; tries++ {
 		s.Port = firstPort + mathrand.IntN(ports)
 		if l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.address()); err == nil {
@@ -85,22 +83,9 @@ func (s *State) generate(ctx context.Context) error {
 			return fmt.Errorf("find a free port: %w", err)
 		}
 	}
-	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	if err != nil {
-		return err
-	}
-	template := &x509.Certificate{
-		Subject: pkix.Name{CommonName: "refloat-forwarder"}, IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)},
-		NotBefore: time.Now().AddDate(0, 0, -1), NotAfter: time.Now().AddDate(20, 0, 0),
-		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
-	}
-	certificate, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
-	if err != nil {
-		return err
-	}
-	private, err := x509.MarshalPKCS8PrivateKey(key)
-	s.Certificate = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate})
-	s.Key = pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private})
+	// The key of the CA is thrown away, so a kubeconfig that trusts the certificate trusts nothing else.
+	options := cert.SelfSignedCertKeyOptions{Host: "127.0.0.1", MaxAge: validity}
+	s.Certificate, s.Key, err = cert.GenerateSelfSignedCertKeyWithOptions(options)
 	return err
 }
 
