@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -59,8 +60,8 @@ func (d *Drill) Compare(b *Backup, live *Live, checked []Checked, maxAge time.Du
 		d.Problems = append(d.Problems, fmt.Sprintf("the backup is of another management cluster, at %s. "+
 			"Check the kubeconfig, or back up this one", b.Source.Server))
 	}
-	for _, name := range slices.Sorted(maps.Keys(problems)) {
-		d.Clusters = append(d.Clusters, DrilledCluster{Name: name, Problem: problems[name]})
+	for name, problem := range sortedmap.All(problems) {
+		d.Clusters = append(d.Clusters, DrilledCluster{Name: name, Problem: problem})
 	}
 	d.Passed = d.RestoreTime != nil && len(d.Problems) == 0 && d.Adopted() == len(d.Clusters)
 }

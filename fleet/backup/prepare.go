@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/record"
@@ -330,8 +331,8 @@ func inOrder(objects []*object) [][]*object {
 		byStep[step] = append(byStep[step], o)
 	}
 	var ordered [][]*object
-	for _, step := range slices.Sorted(maps.Keys(byStep)) {
-		ordered = append(ordered, byStep[step])
+	for _, level := range sortedmap.All(byStep) {
+		ordered = append(ordered, level)
 	}
 	return ordered
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -67,16 +67,16 @@ func refused(err error) bool {
 // result returns a note for each run that was left out, and ErrIncomplete with its causes, or nil. Notes
 // omit the message of the API server, which can quote values.
 func (r *refusals) result() (notes []string, err error) {
-	for _, name := range slices.Sorted(maps.Keys(r.runs)) {
+	for name, cause := range sortedmap.All(r.runs) {
 		notes = append(notes, fmt.Sprintf("%s is not restored, because the API server refuses it (%s)",
-			name, cmp.Or(apierrors.ReasonForError(r.runs[name]), "TooLarge")))
+			name, cmp.Or(apierrors.ReasonForError(cause), "TooLarge")))
 	}
 	if len(r.namespaces) == 0 {
 		return notes, nil
 	}
 	causes := []error{ErrIncomplete}
-	for _, name := range slices.Sorted(maps.Keys(r.namespaces)) {
-		causes = append(causes, r.namespaces[name])
+	for _, cause := range sortedmap.All(r.namespaces) {
+		causes = append(causes, cause)
 	}
 	return notes, errors.Join(causes...)
 }

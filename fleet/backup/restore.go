@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"golang.org/x/sync/errgroup"
-	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -22,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/internal/username"
 )
 
 const (
@@ -127,11 +127,11 @@ func (m *Management) advance(ctx context.Context, progress *corev1.ConfigMap, ph
 }
 
 func (m *Management) user(ctx context.Context) (string, error) {
-	review := &authenticationv1.SelfSubjectReview{}
-	if err := m.Client.Create(ctx, review); err != nil {
+	name, err := username.Ask(ctx, m.Client)
+	if err != nil {
 		return "", fmt.Errorf("read the name of the user: %w", err)
 	}
-	return review.Status.UserInfo.Username, nil
+	return name, nil
 }
 
 // progress returns the record of a restore; nil if there is none.

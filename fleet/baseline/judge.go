@@ -3,10 +3,10 @@ package baseline
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -167,7 +167,7 @@ func (c *Cluster) changed(f verify.Finding, allowed verify.Allowances) {
 		}
 		byReason[reason] = append(byReason[reason], change)
 	}
-	for _, reason := range slices.Sorted(maps.Keys(byReason)) {
-		c.add(&c.Changes, Deviation{ID: f.ID.String(), Origin: f.Origin.String(), Fields: byReason[reason], Reason: reason})
+	for reason, fields := range sortedmap.All(byReason) {
+		c.add(&c.Changes, Deviation{ID: f.ID.String(), Origin: f.Origin.String(), Fields: fields, Reason: reason})
 	}
 }

@@ -60,8 +60,7 @@ func compare(path string, from, to any) (changes []Change) {
 		return []Change{{Field: path, From: asJSON(from), To: asJSON(to)}}
 	}
 	names := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
-	slices.Sort(names)
-	for _, name := range slices.Compact(names) {
+	for _, name := range text.Distinct(names) {
 		changes = append(changes, compare(path+"."+name, before[name], after[name])...)
 	}
 	return changes

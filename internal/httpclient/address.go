@@ -5,7 +5,8 @@ import (
 	"net/netip"
 	"os"
 	"slices"
-	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // AllowEnv is the environment variable in which an administrator allows addresses that are rejected
@@ -53,13 +54,10 @@ func reachOf(ip netip.Addr) reach {
 
 // allowed reports whether the administrator allows an address.
 func allowed(ip netip.Addr) (bool, error) {
-	for _, text := range strings.Split(os.Getenv(AllowEnv), ",") {
-		if text = strings.TrimSpace(text); text == "" {
-			continue
-		}
-		network, err := netip.ParsePrefix(text)
+	for _, item := range text.SplitList(os.Getenv(AllowEnv)) {
+		network, err := netip.ParsePrefix(item)
 		if err != nil {
-			return false, Refusal(fmt.Sprintf("%s must list networks such as 127.0.0.0/8, separated by commas; %q is not one", AllowEnv, text))
+			return false, Refusal(fmt.Sprintf("%s must list networks such as 127.0.0.0/8, separated by commas; %q is not one", AllowEnv, item))
 		}
 		if network.Contains(ip) {
 			return true, nil
