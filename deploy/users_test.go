@@ -218,6 +218,9 @@ func (u *users) requests() {
 	u.tries("vera", lasting, "cannot have finalizers")
 	u.tries("vera", request(v1beta1.RequestRegister, "vera"), "needs the role refloat-operator")
 	u.tries("otto", request(v1beta1.RequestRegister, "otto"), "")
+	u.tries("vera", request(v1beta1.RequestSnapshot, "vera"), "needs the role refloat-operator")
+	u.tries("otto", request(v1beta1.RequestSnapshot, "otto"), "")
+	u.tries("adam", request(v1beta1.RequestSnapshotWithSecrets, "adam"), "needs the right to read the Secrets")
 	for _, kind := range []v1beta1.RequestType{
 		v1beta1.RequestRelease, v1beta1.RequestPreviewPromotion, v1beta1.RequestMarkCompromised, v1beta1.RequestRestore,
 	} {

@@ -23,7 +23,7 @@ const maxEvents = 20000
 // byUrgency is the order in which events are sent, after the critical ones.
 var byUrgency = []v1beta1.EventType{
 	v1beta1.EventOutage, v1beta1.EventApprovalWaiting, EventTest, v1beta1.EventRunFailed, v1beta1.EventFellBack,
-	v1beta1.EventUnrecoverable, v1beta1.EventRebuildLate, v1beta1.EventDrillMissed, v1beta1.EventSwitched,
+	v1beta1.EventNotAsBefore, v1beta1.EventUnrecoverable, v1beta1.EventRebuildLate, v1beta1.EventDrillMissed, v1beta1.EventSwitched,
 	v1beta1.EventTeardownNear, v1beta1.EventWatchdog,
 }
 

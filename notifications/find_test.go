@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detect"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -82,6 +83,10 @@ func tooOld(r *v1beta1.RecoveryRun) {
 	r.Status.Data = &v1beta1.DataRecord{Restored: true, LostWrites: &metav1.Duration{Duration: time.Hour}}
 }
 
+func lacking(r *v1beta1.RecoveryRun) {
+	r.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRunsAsBefore, Status: metav1.ConditionFalse, Message: "it lacks a host"}}
+}
+
 func policy(outage *v1beta1.Outage) Objects {
 	p := v1beta1.FailoverPolicy{ObjectMeta: named("watch")}
 	p.Spec.PlanRef.Name = "prod"
@@ -124,6 +129,11 @@ func find(t *testing.T, spec v1beta1.NotifierSpec, o Objects, at time.Time) ([]E
 func TestFind(t *testing.T) {
 	suspended := schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, "dev")
 	suspended.Schedules[0].Spec.Suspend = true
+	scratched := schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, "dev")
+	scratched.Plans[0].Status.Check = &v1beta1.CheckStatus{Findings: []v1beta1.Finding{
+		{Check: "Images", Severity: v1beta1.SeverityWarning, Message: "an image is old"},
+		{Check: teardown.CheckLoss, Severity: v1beta1.SeverityWarning, Message: "1 object would be lost"},
+	}}
 	for name, test := range map[string]struct {
 		objects Objects
 		want    string // a part of the only event; empty for no event
@@ -142,6 +152,7 @@ func TestFind(t *testing.T) {
 		"no fence":          {objects: run(asks, approved, unfenced), want: "could not be fenced and may still run. | refloat why r1"},
 
 		"success":                  {objects: run(ended)},
+		"not as before":            {objects: run(ended, lacking), want: "NotAsBefore once: The rebuild of plan fleet/dev lacks something that ran before | The cluster of run r1 matches Git, but it lacks a host"},
 		"failure":                  {objects: run(asks, failed("TimedOut")), want: "RunFailed once: The rebuild of plan fleet/dev failed | Run r1 failed in phase Waves (TimedOut): one two | refloat why r1 -n fleet"},
 		"an old failure":           {objects: run(failed("TimedOut"), func(r *v1beta1.RecoveryRun) { r.Status.FinishedAt = ago(25 * time.Hour) })},
 		"cancelled":                {objects: run(failed("Cancelled"))},
@@ -167,6 +178,7 @@ func TestFind(t *testing.T) {
 
 		"a teardown":           {objects: schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, "dev"), want: "TeardownNear once: The cluster of plan fleet/dev will be deleted at 20:00 CET"},
 		"its statement":        {objects: schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, "dev"), want: "Otherwise: Cluster dev is deleted. This cannot be undone."},
+		"it would be refused":  {objects: scratched, want: "| The last check found that the teardown may be refused: 1 object would be lost. Schedule office"},
 		"a past teardown":      {objects: schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T19:50"}, "dev")},
 		"a suspended schedule": {objects: suspended},
 	} {

@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -16,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
@@ -116,13 +118,23 @@ func ofFallback(run *v1beta1.RecoveryRun) []Event {
 	return one(e)
 }
 
+func ofMissing(run *v1beta1.RecoveryRun) []Event {
+	missing := recovery.NotAsBefore(run)
+	if missing == "" {
+		return nil
+	}
+	e := about(run, v1beta1.EventNotAsBefore, Once, run.Status.FinishedAt.Time, "lacks something that ran before")
+	e.Message = fmt.Sprintf("The cluster of run %s matches Git, but %s", run.Name, missing)
+	return one(e)
+}
+
 // OfRun returns the current events of a run.
 func OfRun(run *v1beta1.RecoveryRun, now time.Time) []Event {
 	if ended := run.Status.FinishedAt; ended != nil {
 		if now.Sub(ended.Time) > keepResults {
 			return nil
 		}
-		return append(ofFallback(run), ofResult(run)...)
+		return slices.Concat(ofFallback(run), ofResult(run), ofMissing(run))
 	}
 	events := ofFallback(run)
 	if digest := recovery.AwaitedDigest(run); digest != "" {
@@ -311,10 +323,20 @@ func near(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, notified stri
 			ID: idOf(v1beta1.EventTeardownNear, s.UID, plan.UID, notified), Type: v1beta1.EventTeardownNear, State: Once,
 			Namespace: s.Namespace, Plan: plan.Name, Schedule: s.Name, Time: at,
 			Title: fmt.Sprintf("The cluster of plan %s/%s will be deleted at %s", s.Namespace, plan.Name, at.Format("15:04 MST")),
-			Message: fmt.Sprintf("Schedule %s deletes it. To keep it longer, snooze the teardown. Otherwise:%s",
+			Message: refusal(plan) + fmt.Sprintf("Schedule %s deletes it. To keep it longer, snooze the teardown. Otherwise:%s",
 				s.Name, sentences(statement.Lines())),
 			Command: fmt.Sprintf("refloat schedule snooze %s -n %s --for 2h --reason WHY", plan.Name, s.Namespace),
 		})
 	}
 	return nil
+}
+
+// refusal returns a sentence with what the last check of a plan has found against a teardown; empty if it found nothing.
+func refusal(plan *v1beta1.RecoveryPlan) string {
+	for _, f := range ptr.Deref(plan.Status.Check, v1beta1.CheckStatus{}).Findings {
+		if f.Severity == v1beta1.SeverityBlocker || f.Check == teardown.CheckLoss {
+			return "The last check found that the teardown may be refused: " + text.Shorten(f.Message, maxMessage/4) + ". "
+		}
+	}
+	return ""
 }

@@ -50,6 +50,14 @@ func Verdict(run *v1beta1.RecoveryRun) string {
 	return ""
 }
 
+// NotAsBefore says what ran in the old cluster and does not run in the new one; empty if nothing like that is known.
+func NotAsBefore(run *v1beta1.RecoveryRun) string {
+	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionRunsAsBefore); c != nil && c.Status == metav1.ConditionFalse {
+		return c.Message
+	}
+	return ""
+}
+
 // RecoveredAt returns when the run recovered its cluster; nil if it has not. With switch hooks, a
 // failover has recovered when users are sent to the new cluster. A failed one never has.
 func RecoveredAt(run *v1beta1.RecoveryRun) *metav1.MicroTime {

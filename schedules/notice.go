@@ -50,3 +50,9 @@ func (t *Timetable) minute(at time.Time) string { return cron.NominalOf(at.In(t.
 
 // NoticeOf returns the value under which the ClusterRecord says that a teardown was announced.
 func (t *Timetable) NoticeOf(d Decision) string { return t.minute(d.Due.Start) }
+
+// Announces reports whether the next teardown after now has its notice before a time. It ignores holds.
+func (t *Timetable) Announces(now, before time.Time) bool {
+	due, ok := t.NextOf(v1beta1.DirectionTeardown, now, Pace{})
+	return ok && t.notice > 0 && due.Start.Add(-t.notice).Before(before)
+}

@@ -4,17 +4,25 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// LossRule sets what a run does if data or objects would be lost with the cluster.
+// Disposable says what may be lost with a cluster although it is not in the repository.
 //
-// +kubebuilder:validation:Enum=Refuse;Warn
-type LossRule string
+// +kubebuilder:validation:Enum=Objects;ObjectsAndVolumes
+type Disposable string
 
 const (
-	// LossRefuse fails the run before anything is deleted, unless every loss is waived.
-	LossRefuse LossRule = "Refuse"
-	// LossWarn lists the losses in the report and continues.
-	LossWarn LossRule = "Warn"
+	// DisposableObjects allows the loss of objects and manual changes. The data of volumes stays protected.
+	DisposableObjects Disposable = "Objects"
+	// DisposableObjectsAndVolumes also allows the loss of the data of all volumes.
+	DisposableObjectsAndVolumes Disposable = "ObjectsAndVolumes"
 )
+
+// SnapshotContent says what the snapshot of a cluster contains.
+//
+// +kubebuilder:validation:Enum=Full;WithoutSecrets
+type SnapshotContent string
+
+// SnapshotWithoutSecrets leaves the objects of kind Secret out.
+const SnapshotWithoutSecrets SnapshotContent = "WithoutSecrets"
 
 // UnreachableRule sets what a run does if the cluster does not answer, so the losses are unknown.
 //
@@ -32,25 +40,12 @@ const (
 // LossPolicy sets which data and objects may be lost with the cluster. For drills, only waivers of
 // leftovers apply.
 type LossPolicy struct {
-	// Policy is Refuse (fail before anything is deleted, unless every loss has a waiver) or Warn (list the
-	// losses in the report and continue).
-	//
-	// +optional
-	// +kubebuilder:default=Refuse
-	Policy LossRule `json:"policy,omitempty"`
-	// Unreachable applies to clusters that do not answer, unless policy is Warn. It is Refuse, or
-	// AllowRebuild (a Rebuild may delete a cluster that has not answered for a minute).
+	// Unreachable applies to clusters that do not answer, unless their objects and volumes are disposable. It is Refuse,
+	// or AllowRebuild (a Rebuild may delete a cluster that has not answered for a minute).
 	//
 	// +optional
 	// +kubebuilder:default=Refuse
 	Unreachable UnreachableRule `json:"unreachable,omitempty"`
-	// DisposableData is the reason why the data of all volumes may be lost. To allow this for
-	// single objects, claims or namespaces, annotate them with refloat.dev/disposable.
-	//
-	// +optional
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=1024
-	DisposableData string `json:"disposableData,omitempty"`
 	// Waivers list what may be lost with the cluster, and leftovers of earlier clusters that no
 	// longer block a rebuild.
 	//

@@ -127,7 +127,7 @@ type EmailAddresses struct {
 
 // EventType is a kind of event that a Notifier sends.
 //
-// +kubebuilder:validation:Enum=Outage;ApprovalWaiting;RunFailed;FellBack;Unrecoverable;RebuildLate;DrillMissed;TeardownNear;Switched;Watchdog
+// +kubebuilder:validation:Enum=Outage;ApprovalWaiting;RunFailed;FellBack;NotAsBefore;Unrecoverable;RebuildLate;DrillMissed;TeardownNear;Switched;Watchdog
 type EventType string
 
 const (
@@ -139,6 +139,8 @@ const (
 	EventRunFailed EventType = "RunFailed"
 	// EventFellBack means that a run uses a recovery point, because it cannot use the current commit.
 	EventFellBack EventType = "FellBack"
+	// EventNotAsBefore means that a new cluster or the copy of a drill lacks something that ran before, and no commit explains it.
+	EventNotAsBefore EventType = "NotAsBefore"
 	// EventUnrecoverable means that the cluster of a plan could not be rebuilt from its current commit, or that
 	// the plan in spec.planRef of a failover policy does not exist.
 	EventUnrecoverable EventType = "Unrecoverable"

@@ -41,21 +41,23 @@ type PlanRequestList struct {
 
 // RequestType says what a PlanRequest asks for.
 //
-// +kubebuilder:validation:Enum=Credentials;Check;Loss;Verify;VerifyLatest;Register;Release;PreviewPromotion;MarkCompromised;Restore
+// +kubebuilder:validation:Enum=Credentials;Check;Loss;Snapshot;SnapshotWithSecrets;Verify;VerifyLatest;Register;Release;PreviewPromotion;MarkCompromised;Restore
 type RequestType string
 
 // The types of requests. Each belongs to a command.
 const (
-	RequestCredentials      RequestType = "Credentials"
-	RequestCheck            RequestType = "Check"
-	RequestLoss             RequestType = "Loss"
-	RequestVerify           RequestType = "Verify"
-	RequestVerifyLatest     RequestType = "VerifyLatest"
-	RequestRegister         RequestType = "Register"
-	RequestRelease          RequestType = "Release"
-	RequestPreviewPromotion RequestType = "PreviewPromotion"
-	RequestMarkCompromised  RequestType = "MarkCompromised"
-	RequestRestore          RequestType = "Restore"
+	RequestCredentials         RequestType = "Credentials"
+	RequestCheck               RequestType = "Check"
+	RequestLoss                RequestType = "Loss"
+	RequestSnapshot            RequestType = "Snapshot"
+	RequestSnapshotWithSecrets RequestType = "SnapshotWithSecrets"
+	RequestVerify              RequestType = "Verify"
+	RequestVerifyLatest        RequestType = "VerifyLatest"
+	RequestRegister            RequestType = "Register"
+	RequestRelease             RequestType = "Release"
+	RequestPreviewPromotion    RequestType = "PreviewPromotion"
+	RequestMarkCompromised     RequestType = "MarkCompromised"
+	RequestRestore             RequestType = "Restore"
 )
 
 // PlanRequestSpec says who asks for what.
@@ -64,7 +66,8 @@ type PlanRequestSpec struct {
 	//
 	// +required
 	PlanRef PlanReference `json:"planRef"`
-	// Type is what the user asks for. Register needs the right to create runs. Release and
+	// Type is what the user asks for. Register and Snapshot need the right to create runs, and SnapshotWithSecrets
+	// the right to read the Secrets of the namespace. Release and
 	// PreviewPromotion need the verb override on the plan. MarkCompromised and Release need the right to patch the plan.
 	// Restore needs the right to create plans, and the key of the store.
 	//

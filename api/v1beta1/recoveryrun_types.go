@@ -150,13 +150,13 @@ type RecoveryRunSpec struct {
 	//
 	// +optional
 	Skipped *SkippedCommit `json:"skipped,omitempty"`
-	// Overrides lists protections to ignore: Holds (delete the cluster although a Hold protects it)
-	// and Unrecoverable (delete it although it cannot be rebuilt). They require reason and
-	// requestedBy, and are stored in the report.
+	// Overrides lists protections to ignore: Holds (delete the cluster although a Hold protects it),
+	// Unrecoverable (delete it although it cannot be rebuilt) and Loss (delete it although objects or data
+	// would be lost, or cannot be read). They require reason and requestedBy, and are stored in the report.
 	//
 	// +optional
 	// +listType=set
-	// +kubebuilder:validation:MaxItems=2
+	// +kubebuilder:validation:MaxItems=3
 	Overrides []Override `json:"overrides,omitempty"`
 	// Cancel ends the run. A deletion that was sent continues.
 	//
@@ -232,7 +232,7 @@ type DrillRequest struct {
 
 // Override is a protection of the cluster that a run ignores.
 //
-// +kubebuilder:validation:Enum=Holds;Unrecoverable
+// +kubebuilder:validation:Enum=Holds;Unrecoverable;Loss
 type Override string
 
 const (
@@ -240,6 +240,8 @@ const (
 	OverrideHolds Override = "Holds"
 	// OverrideUnrecoverable deletes the cluster although Refloat found that it cannot be rebuilt.
 	OverrideUnrecoverable Override = "Unrecoverable"
+	// OverrideLoss deletes the cluster although objects or data would be lost, or although it cannot be read or saved.
+	OverrideLoss Override = "Loss"
 )
 
 // Ignores reports whether the run ignores a protection.

@@ -56,6 +56,9 @@ const (
 	ConditionStateApplied = "StateApplied"
 	// ConditionVerified is True when a fresh read of the live cluster matched the rendering.
 	ConditionVerified = "Verified"
+	// ConditionRunsAsBefore is False if something ran in the old cluster, does not run in the verified one, and no commit
+	// explains that. It is Unknown if the two were not compared. The run succeeds either way.
+	ConditionRunsAsBefore = "RunsAsBefore"
 	// ConditionObjectiveMet is True if the recovery time and the lost writes are within the objectives.
 	ConditionObjectiveMet = "ObjectiveMet"
 	// ConditionCleanedUp is True when everything that the run had to delete is gone.

@@ -46,8 +46,17 @@ type TeardownPolicy struct {
 	//
 	// +optional
 	Drain DrainPolicy `json:"drain,omitzero"`
-	// Loss sets what happens if the cluster has objects or data that are neither in the repository
-	// nor in a backup.
+	// Disposable lets a run delete the cluster although it has objects or manual changes that are not in the
+	// repository. The snapshot keeps them, and the report lists them. With Objects, a volume without a backup still stops
+	// the run. With ObjectsAndVolumes, its data is lost. By default, every loss stops the run.
+	//
+	// +optional
+	Disposable Disposable `json:"disposable,omitempty"`
+	// Snapshot sets what the store gets of the cluster before each deletion: Full, the default, or WithoutSecrets.
+	//
+	// +optional
+	Snapshot SnapshotContent `json:"snapshot,omitempty"`
+	// Loss has the exceptions for a cluster that is not disposable.
 	//
 	// +optional
 	// +kubebuilder:default={}

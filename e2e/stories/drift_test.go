@@ -26,7 +26,7 @@ func TestDriftAndLoss(t *testing.T) {
 	s.step(t, "the rebuild is allowed", func(t *testing.T, s *story) { s.rebuild(t) })
 	s.stepWithoutDeletion(t, "verify finds drift", verifyFindsDrift)
 	s.step(t, "the plan accepts the loss", func(t *testing.T, s *story) {
-		patchSpec(t, s.name, `{"teardown":{"loss":{"policy":"Warn"}}}`)
+		patchSpec(t, s.name, `{"teardown":{"disposable":"Objects"}}`)
 		s.teardown(t)
 	})
 }

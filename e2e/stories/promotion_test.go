@@ -101,7 +101,7 @@ func (s *stages) says(command string, code int, texts ...string) result {
 // startByHand creates the cluster of prod at a commit that qa never had.
 func (s *stages) startByHand() {
 	follows := fmt.Sprintf("promotedFrom: {plan: %s, verifiedFor: 240h}", qaPlan)
-	file := s.plan(prodPlan, follows, "  teardown: {policy: NeedsApproval, loss: {policy: Warn}}\n")
+	file := s.plan(prodPlan, follows, "  teardown: {policy: NeedsApproval, disposable: ObjectsAndVolumes}\n")
 	run := await(s.t, start(s.t, "rebuild", "-f", file, "--confirm", prodPlan), "the end", finished)
 	if f := run.Status.Failure; f == nil || f.Reason != "NotPromoted" {
 		s.t.Fatalf("a run before the first promotion: %+v", run.Status)

@@ -74,7 +74,7 @@ spec:
 // TestTeardown deletes two clusters that have load balancers, volumes, machines and a database outside.
 func TestTeardown(t *testing.T) {
 	parallel(t)
-	prod := newStory(t, "holding", map[string]string{"state/a.yaml": holding}, "  teardown: {drain: {timeout: 10m}, loss: {policy: Warn}}\n")
+	prod := newStory(t, "holding", map[string]string{"state/a.yaml": holding}, "  teardown: {drain: {timeout: 10m}, disposable: ObjectsAndVolumes}\n")
 	dev := newStory(t, "costly", map[string]string{"state/a.yaml": costly}, "")
 	dev.stepWithoutDeletion(t, "the kubeconfig of another cluster", func(t *testing.T, _ *story) {
 		kubeconfigOfAnotherCluster(t, dev.name, prod.name)

@@ -23,7 +23,7 @@ func TestChanges(t *testing.T) {
 		{"teardown: {policy: Forbidden}", "teardown: {policy: NeedsApproval}", `[spec.teardown.policy: "Forbidden" -> "NeedsApproval"]`, true},
 		{"teardown: {policy: NeedsApproval}", "{}", `[spec.teardown.policy: "NeedsApproval" -> not set]`, true},
 		{"teardown: {policy: Allowed}", "teardown: {policy: Forbidden}", `[spec.teardown.policy: "Allowed" -> "Forbidden"]`, false},
-		{"{}", "teardown: {loss: {policy: Accept}}", `[spec.teardown.loss.policy: not set -> "Accept"]`, true},
+		{"{}", "teardown: {disposable: Objects}", `[spec.teardown.disposable: not set -> "Objects"]`, true},
 		{"source: {verify: {secretRef: {name: keys}}}", "{}", `[spec.source.verify.secretRef.name: "keys" -> not set]`, true},
 		{"source: {ref: {branch: main}}", "source: {ref: {branch: feature}}", `[spec.source.ref.branch: "main" -> "feature"]`, false},
 		{"cluster: {ca: Keep}", "{}", `[spec.cluster.ca: "Keep" -> not set]`, true},

@@ -60,11 +60,6 @@ func servedHosts(c *checker) map[string]*item {
 			}
 		}
 	}
-	for _, it := range c.OfKind(index.Ingress) {
-		for _, r := range nested.Maps(it.Spec, "rules") {
-			add(it, nested.String(r, "host"))
-		}
-	}
 	for _, it := range c.Items {
 		add(it, it.Facts().Hosts.Strings(it.Raw)...)
 	}

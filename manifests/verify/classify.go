@@ -83,6 +83,9 @@ func (c *classifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, 
 		s.provisioner, s.subjects = nested.String(whole.Object, "provisioner"), nested.Maps(whole.Object, "subjects")
 		s.digests = digests(leavesOf(s.id.GroupKind(), whole.Object))
 	}
+	if c.Listing != nil && c.Listing.Read != nil {
+		c.Listing.Read(r, m, whole)
+	}
 	for _, entry := range m.ManagedFields {
 		if !slices.Contains(s.managers, entry.Manager) {
 			s.managers = append(s.managers, entry.Manager)

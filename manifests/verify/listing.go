@@ -23,6 +23,12 @@ type Listing struct {
 	Keep func(*unstructured.Unstructured) bool
 	// Each is called for each live object, one after another, when all objects are known.
 	Each func(Live)
+	// Read is called concurrently for each live object, and must not change it. It may be nil. The last argument is nil if
+	// only metadata was read, which does not happen with All or for the kinds of Whole.
+	Read func(cluster.Resource, *metav1.PartialObjectMetadata, *unstructured.Unstructured)
+	All  bool
+	// Unanswered is called for each aggregated API that does not answer. If it is nil, such an API is an error.
+	Unanswered func(schema.GroupVersion)
 }
 
 // Live is a live object and the reason why it exists.

@@ -86,9 +86,13 @@ func (t *target) discover(ctx context.Context) error {
 		return err
 	}
 	for gv := range partial.Groups {
-		if !t.canDoWithout(gv) {
+		if t.canDoWithout(gv) {
+			continue
+		}
+		if t.Listing == nil || t.Listing.Unanswered == nil {
 			return err
 		}
+		t.Listing.Unanswered(gv)
 	}
 	t.Log.Info("continuing without an aggregated API", "detail", partial.Error())
 	return nil

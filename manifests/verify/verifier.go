@@ -115,7 +115,8 @@ func (v *verifier) needsFields(r cluster.Resource) bool {
 
 // read reads one list. It reads only metadata if no object needs to be compared.
 func (v *verifier) read(ctx context.Context, p pass) error {
-	if !p.compare && !v.needsFields(p.resource) {
+	readsAll := v.Listing != nil && v.Listing.All
+	if !p.compare && !v.needsFields(p.resource) && !readsAll {
 		_, err := v.client.ListMetadata(ctx, p.resource, func(m *metav1.PartialObjectMetadata) error {
 			v.classifier.stray(p.resource, m, nil)
 			return nil

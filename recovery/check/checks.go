@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -152,13 +153,15 @@ func list() []line {
 		{name: checkRecoveryPoint, do: pointReadable, in: forecasts, limit: storeLimit},
 		{do: oldRecordKnowsLastTest, in: failovers | secondLook},
 		{do: findConsequences, in: deletions | failovers},
-		{do: noBlockers, in: deletions | failovers}, // last, because blockers do not protect a dead cluster
+		{do: noBlockers, in: deletions | failovers}, // late, because blockers do not protect a dead cluster
 		{do: noBlockersAgain, in: secondLook},
+		{do: snapshotStored, in: deletions | failovers | secondLook}, // after all refusals, so that these use no space
 		{name: "Hubs", do: hubsLetGo, in: forecasts, needs: management, limit: 2 * time.Minute},
 
 		{name: "Approvals", do: approvalsCount, in: plans},
 		{name: checkSources, do: onlyCached, in: plans, needs: rendered},
 		{name: schedules.Check, do: underSchedules, in: plans, needs: rendered},
+		{name: teardown.CheckLoss, do: asItRuns, in: plans, needs: rendered | management, limit: lossTimeout},
 		{name: checkOldCluster, do: namesOfOthers, in: plans, needs: rendered},
 		{name: "RecoveryTime", do: recoveredInTime, in: plans},
 	}

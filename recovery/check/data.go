@@ -31,8 +31,11 @@ func successorOf(s *Subject) *data.Successor {
 func (c *Checker) surveyData(
 	ctx context.Context, scope recovery.Scope, target engine.Target, m *rendering.Result, next data.Successor,
 ) (map[manifests.ID]loss.Backup, error) {
-	if m.Rendered.Data == nil || target.Simulated {
+	if m.Rendered.Data == nil {
 		return nil, nil
+	}
+	if target.Simulated { // no backup tool runs there
+		return m.Rendered.Data.Backups(), nil
 	}
 	memory, err := c.FactsOf(scope.Namespace, scope.Old.Cluster).DataMemory(ctx)
 	if err != nil {

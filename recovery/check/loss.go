@@ -49,12 +49,14 @@ func checkLoss(ctx context.Context, s *Subject) []Finding {
 	if found.Preview == nil && found.Unreadable == "" {
 		return nil
 	}
-	silent := s.Work.Silence(run.UID, found.Preview == nil, began)
+	incomplete := found.Preview == nil || found.Preview.Partial
+	silent := s.Work.Silence(run.UID, incomplete, began)
 	if !found.Silent { // a partial answer that took long is as good as several
 		silent = max(silent, s.Clock.Since(began))
 	}
-	if found.Preview == nil && recovery.IntentOf(run).Graceful() && silent < teardown.LossCheckTimeout(run, found) {
-		return failure(fmt.Errorf("check Cluster %s for data loss: %s", s.Previous.Name, found.Unreadable))
+	if incomplete && recovery.IntentOf(run).Graceful() && silent < teardown.LossCheckTimeout(run, found) {
+		why := cmp.Or(found.Unreadable, "an aggregated API does not answer")
+		return failure(fmt.Errorf("check Cluster %s for data loss: %s", s.Previous.Name, why))
 	}
 	found.LongAfterFailure = longAfterFailure(ctx, s)
 	fault, note := teardown.JudgeLoss(run, s.Previous.Name, found)
@@ -78,11 +80,7 @@ func keepSecrets(ctx context.Context, s *Subject) error {
 	if s.Previous.KubeSystemUID == "" {
 		return nil
 	}
-	limit := storeLimit
-	if !intent.Graceful() {
-		limit = ungracefulLook
-	}
-	bounded, cancel := context.WithTimeout(ctx, limit)
+	bounded, cancel := context.WithTimeout(ctx, s.saveLimit())
 	defer cancel()
 	err := s.Renderer.KeepSecrets(bounded, s.scope(), *s.Previous)
 	if err != nil && !intent.Graceful() {
@@ -90,6 +88,14 @@ func keepSecrets(ctx context.Context, s *Subject) error {
 		return ctx.Err()
 	}
 	return err
+}
+
+// saveLimit returns how long a run waits for the store to take something of the old cluster.
+func (s *Subject) saveLimit() time.Duration {
+	if recovery.IntentOf(s.run).Graceful() {
+		return storeLimit
+	}
+	return ungracefulLook
 }
 
 // longAfterFailure reports whether a repetition started long after the run that failed, for example because of a hold. It is
@@ -162,6 +168,7 @@ func (c *Checker) findLoss(
 		Rules:     teardown.LossRules(plan, c.Clock.Now()),
 		Expected:  append(teardown.ExpectedOn(plan), addOns...),
 		ClusterID: health.KubeSystemUID,
+		Save:      scope.Run != "" && c.Renderer.Points != nil,
 	}
 	if settings.Inventory, err = c.FactsOf(inc.Namespace, inc.Name).Inventory(ctx); err != nil {
 		return none, err

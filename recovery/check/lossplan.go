@@ -9,11 +9,13 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // ErrNothingToLose means that there is no cluster.
@@ -32,6 +34,39 @@ type PlanLoss struct {
 func PreviewLoss(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*PlanLoss, error) {
 	r := &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}}
 	return r.lossOfPlan(ctx, plan, nil)
+}
+
+// Census returns what runs in the living cluster of a plan. It changes nothing. Without a cluster, the error is ErrNothingToLose.
+func (c *Checker) Census(ctx context.Context, side recovery.Side) (loss.Census, error) {
+	plan, err := access.RequirePlan(ctx, c.Reader, side.Namespace, side.Plan)
+	if err != nil {
+		return nil, err
+	}
+	living, err := c.lossOfPlan(ctx, plan, nil)
+	if err != nil {
+		return nil, err
+	}
+	return living.Census, nil
+}
+
+// asItRuns warns about the living cluster: what would stop its teardown, and what the next cluster may not get right. It
+// reads every object, so it only does so before a night, and for a user who asks.
+func asItRuns(ctx context.Context, s *Subject) (found []Finding) {
+	if s.present == nil || !s.nightIsNear && !verdict.Requested(s.plan) {
+		return nil
+	}
+	living, err := s.lossOfPlan(ctx, s.plan, s.Manifests)
+	if err != nil {
+		return warning("it is unknown what would be lost with the cluster: "+err.Error(), "")
+	}
+	if !living.Clean() {
+		found = warning(teardown.WouldLose(living.Preview, s.scope().Cluster),
+			"that stops a teardown. Commit what you need, or set spec.teardown.disposable")
+	}
+	for _, risk := range living.Risks {
+		found = append(found, Finding{Check: "Running", Severity: Warning, Message: risk})
+	}
+	return found
 }
 
 // lossOfPlan compares the live cluster of a plan with manifests. If m is nil, it renders the newest commit.

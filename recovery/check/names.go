@@ -52,11 +52,7 @@ func namesLeftBehind(first, second *v1beta1.PublishedNames) []string {
 func hosts(objects []manifests.Object) (names []string) {
 	for _, o := range objects {
 		names = append(names, kinds.AnnotatedHosts(o.GetAnnotations())...)
-		for _, path := range []kinds.Path{kinds.Of(o.ID().GroupKind()).Hosts, "spec.rules.host"} {
-			if path != "" {
-				names = append(names, path.Strings(o.Object)...)
-			}
-		}
+		names = append(names, kinds.Of(o.GroupKind()).Hosts.Strings(o.Object)...)
 	}
 	slices.Sort(names)
 	return slices.Compact(names)

@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -106,6 +107,7 @@ func underSchedules(ctx context.Context, s *Subject) (found []Finding) {
 		}
 		if selects, err := schedules.Selector(&schedule.Spec); err == nil && selects(s.plan) {
 			found = append(found, UnderSchedule(schedule.Name, table, s.Manifests.Rendered.State, linted, s.now)...)
+			s.nightIsNear = s.nightIsNear || table.Announces(s.now, s.now.Add(2*verdict.Every(s.plan)))
 		}
 	}
 	return found

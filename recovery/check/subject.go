@@ -86,6 +86,8 @@ type Subject struct {
 	deletes, neverUp bool
 	// present is access to that cluster; nil if it cannot be asked.
 	present *rest.Config
+	// nightIsNear is true if a schedule announces a teardown before the check after the next one.
+	nightIsNear bool
 	// deletion is what the proof of ownership found, and unproven is true if it failed.
 	deletion proof.Deletion
 	unproven bool

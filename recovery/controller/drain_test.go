@@ -127,7 +127,7 @@ func TestLedgerOfADeadCluster(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1beta1.LossWarn })
+			w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Disposable = v1beta1.DisposableObjectsAndVolumes })
 			w.requestRun("maker", v1beta1.OperationRebuild)
 			inc := access.Incarnation(w.run("maker").Namespace, w.succeeds("maker").Status.Target)
 			w.clock.Step(time.Hour)

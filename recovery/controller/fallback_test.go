@@ -119,7 +119,9 @@ func (w *storing) standby() {
 	w.succeeds(w.start("spare-down", v1beta1.OperationTeardown, ofOther))
 }
 
-func ignoresLoss(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1beta1.LossWarn }
+func ignoresLoss(p *v1beta1.RecoveryPlan) {
+	p.Spec.Teardown.Disposable = v1beta1.DisposableObjectsAndVolumes
+}
 
 func TestPolicyFallsBack(t *testing.T) {
 	automatic := v1beta1.FailoverPolicySpec{Mode: v1beta1.FailoverAutomatic}

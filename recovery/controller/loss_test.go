@@ -32,7 +32,8 @@ func policy(change func(*v1beta1.LossPolicy)) func(*v1beta1.RecoveryPlan) {
 // TestLossBeforeDeletion checks every result of a preview with each policy. If the run is refused,
 // the cluster is unchanged.
 func TestLossBeforeDeletion(t *testing.T) {
-	warn := policy(func(l *v1beta1.LossPolicy) { l.Policy = v1beta1.LossWarn })
+	disposable := func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Disposable = v1beta1.DisposableObjectsAndVolumes }
+	scratch := func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Disposable = v1beta1.DisposableObjects }
 	allow := policy(func(l *v1beta1.LossPolicy) { l.Unreachable = v1beta1.UnreachableAllowRebuild })
 	lost := func(w *world) { w.engine.loss = losing() }
 	dead := func(w *world) { w.store.Workload(w.uid("dev")).Stop() }
@@ -45,25 +46,29 @@ func TestLossBeforeDeletion(t *testing.T) {
 		plan      func(*v1beta1.RecoveryPlan)
 		world     func(*world)
 		operation v1beta1.Operation
+		overrides []v1beta1.Override
 		reason    string // reason of the refusal; empty if the cluster may be deleted
 		says      string
 	}{
-		"nothing lost":                 {operation: v1beta1.OperationTeardown},
-		"lost, teardown":               {world: lost, operation: v1beta1.OperationTeardown, reason: "WouldLose", says: "1 object, 1 volume would be lost with Cluster dev: ConfigMap shop/mine, written by kubectl-create at 2026-06-01T12:00:00Z, the data of PersistentVolumeClaim shop/data"},
-		"lost, rebuild":                {world: lost, operation: v1beta1.OperationRebuild, reason: "WouldLose", says: "refloat loss plan"},
-		"lost, drill":                  {world: lost, operation: v1beta1.OperationDrill},
-		"lost, warned":                 {plan: warn, world: lost, operation: v1beta1.OperationTeardown},
-		"dead, teardown":               {world: dead, operation: v1beta1.OperationTeardown, reason: "LossUnknown", says: "does not answer"},
-		"dead, rebuild":                {world: dead, operation: v1beta1.OperationRebuild, reason: "LossUnknown", says: "--ungraceful"},
-		"dead, rebuild allowed":        {plan: allow, world: dead, operation: v1beta1.OperationRebuild},
-		"dead, only rebuild allowed":   {plan: allow, world: dead, operation: v1beta1.OperationTeardown, reason: "LossUnknown"},
-		"dead, warned":                 {plan: warn, world: dead, operation: v1beta1.OperationTeardown},
-		"dead, drill":                  {world: dead, operation: v1beta1.OperationDrill},
-		"alive, and denies":            {plan: allow, world: denies, operation: v1beta1.OperationRebuild, reason: "LossUnknown", says: "answers, but the credentials of its kubeconfig may not read"},
-		"calls itself unready":         {plan: allow, world: unready, operation: v1beta1.OperationRebuild, reason: "WouldLose", says: "ConfigMap shop/mine"},
-		"half readable":                {world: unreadable, operation: v1beta1.OperationTeardown, reason: "LossUnknown", says: "metrics.k8s.io"},
-		"half readable, not that dead": {plan: allow, world: unreadable, operation: v1beta1.OperationRebuild, reason: "LossUnknown", says: "kubectl get apiservices"},
-		"half readable, warned":        {plan: warn, world: unreadable, operation: v1beta1.OperationRebuild},
+		"nothing lost":                  {operation: v1beta1.OperationTeardown},
+		"lost, teardown":                {world: lost, operation: v1beta1.OperationTeardown, reason: "WouldLose", says: "1 object, 1 volume would be lost with Cluster dev: ConfigMap shop/mine, written by kubectl-create at 2026-06-01T12:00:00Z, the data of PersistentVolumeClaim shop/data"},
+		"lost, rebuild":                 {world: lost, operation: v1beta1.OperationRebuild, reason: "WouldLose", says: "refloat loss plan"},
+		"lost, drill":                   {world: lost, operation: v1beta1.OperationDrill},
+		"lost, overridden":              {overrides: []v1beta1.Override{v1beta1.OverrideLoss}, world: lost, operation: v1beta1.OperationTeardown},
+		"lost, another override":        {overrides: []v1beta1.Override{v1beta1.OverrideUnrecoverable}, world: lost, operation: v1beta1.OperationTeardown, reason: "WouldLose"},
+		"dead, teardown":                {world: dead, operation: v1beta1.OperationTeardown, reason: "LossUnknown", says: "does not answer"},
+		"dead, rebuild":                 {world: dead, operation: v1beta1.OperationRebuild, reason: "LossUnknown", says: "--ungraceful"},
+		"dead, rebuild allowed":         {plan: allow, world: dead, operation: v1beta1.OperationRebuild},
+		"dead, only rebuild allowed":    {plan: allow, world: dead, operation: v1beta1.OperationTeardown, reason: "LossUnknown"},
+		"dead, disposable":              {plan: disposable, world: dead, operation: v1beta1.OperationTeardown},
+		"dead, only objects disposable": {plan: scratch, world: dead, operation: v1beta1.OperationTeardown, reason: "LossUnknown"},
+		"dead, drill":                   {world: dead, operation: v1beta1.OperationDrill},
+		"alive, and denies":             {plan: allow, world: denies, operation: v1beta1.OperationRebuild, reason: "LossUnknown", says: "answers, but the credentials of its kubeconfig may not read"},
+		"calls itself unready":          {plan: allow, world: unready, operation: v1beta1.OperationRebuild, reason: "WouldLose", says: "ConfigMap shop/mine"},
+		"half readable":                 {world: unreadable, operation: v1beta1.OperationTeardown, reason: "LossUnknown", says: "metrics.k8s.io"},
+		"half readable, not that dead":  {plan: allow, world: unreadable, operation: v1beta1.OperationRebuild, reason: "LossUnknown", says: "kubectl get apiservices"},
+		"half readable, disposable":     {plan: disposable, world: unreadable, operation: v1beta1.OperationRebuild, reason: "LossUnknown", says: "--override loss"},
+		"half readable, overridden":     {overrides: []v1beta1.Override{v1beta1.OverrideLoss}, world: unreadable, operation: v1beta1.OperationRebuild},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -73,6 +78,7 @@ func TestLossBeforeDeletion(t *testing.T) {
 				test.world(w)
 			}
 			w.requestRun("run", test.operation)
+			w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Overrides = test.overrides })
 			run := w.finish("run")
 			if f := run.Status.Failure; test.reason == "" && f != nil || test.reason != "" && (f == nil || f.Reason != test.reason || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, test.says)) {
 				t.Fatalf("failure %+v, want %q that says %q", f, test.reason, test.says)
@@ -129,18 +135,18 @@ func TestSilenceCountsFromItsBeginning(t *testing.T) {
 func TestRulesOfAPlan(t *testing.T) {
 	w := newWorld(t)
 	until := metav1.NewTime(w.clock.Now().Add(time.Hour).Truncate(time.Second))
-	w.plan(policy(func(l *v1beta1.LossPolicy) {
-		l.DisposableData = "nothing but caches"
-		l.Waivers = []v1beta1.LossWaiver{
+	w.plan(func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Teardown.Disposable = v1beta1.DisposableObjects
+		p.Spec.Teardown.Loss.Waivers = []v1beta1.LossWaiver{
 			{Leftover: "192.0.2.1", Reason: "allows no loss", Until: until},
 			{Object: v1beta1.ObjectPattern{Kind: "Job", Name: "x-*"}, Reason: "done", Until: until},
 		}
-	}))
+	})
 	w.existing(earlier)
 	w.requestRun("run", v1beta1.OperationTeardown)
 	w.finish("run")
 	got := w.engine.asksFor
-	if got.Rules.Backups != nil || got.Rules.DisposableData != "nothing but caches" || len(got.Rules.Waivers) != 1 ||
+	if got.Rules.Backups != nil || !got.Rules.DisposableObjects || got.Rules.DisposableVolumes || len(got.Rules.Waivers) != 1 ||
 		got.Rules.Waivers[0].Pattern != (manifests.Pattern{Kind: "Job", Name: "x-*"}) || !got.Rules.Waivers[0].Until.Equal(until.Time) {
 		t.Errorf("rules %+v", got.Rules)
 	}

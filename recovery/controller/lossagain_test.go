@@ -33,6 +33,13 @@ func decided(t *testing.T, operation v1beta1.Operation, after time.Duration, pla
 // TestLongApproval creates objects, or lets the cluster die, while the run waits for approval.
 func TestLongApproval(t *testing.T) {
 	lost := func(w *world) { w.engine.loss = losing() }
+	excused := func(w *world) {
+		w.engine.loss = losing()
+		w.engine.loss.Total = 0
+		for i := range w.engine.loss.Lost {
+			w.engine.loss.Lost[i].Excuse = "the plan declares the cluster disposable"
+		}
+	}
 	dead := func(w *world) { w.store.Workload(w.uid("dev")).Stop() }
 	moved := func(w *world) { w.store.Workload(w.uid("dev")).SetIdentity("imposter") }
 	skip := func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Drain.Policy = v1beta1.DrainSkip }
@@ -51,7 +58,7 @@ func TestLongApproval(t *testing.T) {
 		"a day, lost":            {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, world: lost, reason: "WouldLose", looks: 2},
 		"a day, lost, drainless": {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, plan: skip, world: lost, reason: "WouldLose", looks: 2},
 		"a day, rebuild, lost":   {operation: v1beta1.OperationRebuild, after: 20 * time.Hour, world: lost, reason: "WouldLose", looks: 2},
-		"a day, warned":          {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, plan: policy(func(l *v1beta1.LossPolicy) { l.Policy = v1beta1.LossWarn }), world: lost, looks: 2},
+		"a day, disposable":      {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, world: excused, looks: 2},
 		"a day, dead":            {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, world: dead, reason: "LossUnknown", looks: 1},
 		"a day, dead, allowed":   {operation: v1beta1.OperationRebuild, after: 20 * time.Hour, plan: policy(func(l *v1beta1.LossPolicy) { l.Unreachable = v1beta1.UnreachableAllowRebuild }), world: dead, looks: 1},
 		"a day, another cluster": {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, world: moved, reason: "IdentityChanged", looks: 1},

@@ -40,7 +40,8 @@ func queueOf(t v1beta1.RequestType) string {
 	switch t {
 	case v1beta1.RequestCredentials:
 		return "credentials"
-	case v1beta1.RequestCheck, v1beta1.RequestLoss, v1beta1.RequestVerify, v1beta1.RequestVerifyLatest:
+	case v1beta1.RequestCheck, v1beta1.RequestLoss, v1beta1.RequestVerify, v1beta1.RequestVerifyLatest,
+		v1beta1.RequestSnapshot, v1beta1.RequestSnapshotWithSecrets:
 		return "planrequest"
 	}
 	return "planchange"
@@ -140,6 +141,10 @@ func (r *requests) do(
 		return planrequest.Answer{}, r.check(ctx, plan, request.Recipient)
 	case v1beta1.RequestLoss:
 		return r.loss(ctx, plan)
+	case v1beta1.RequestSnapshot, v1beta1.RequestSnapshotWithSecrets:
+		o.Snapshot.OnlyPublic = request.Type == v1beta1.RequestSnapshot
+		found, err := r.keeper().Snapshots(ctx, plan, o.Snapshot)
+		return planrequest.Answer{Snapshots: found}, err
 	case v1beta1.RequestVerify:
 		return r.verify(ctx, plan, o)
 	case v1beta1.RequestVerifyLatest:

@@ -34,7 +34,7 @@ func TestProposalAsksTheCluster(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1beta1.LossWarn })
+			w.plan(nil)
 			inc := w.existing(earlier)
 			since := metav1.NewMicroTime(w.clock.Now())
 			policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
@@ -51,6 +51,8 @@ func TestProposalAsksTheCluster(t *testing.T) {
 				PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild,
 				Expect:   v1beta1.Expectation{ClusterUID: inc.UID},
 				Proposal: &v1beta1.Proposal{Name: "prod", UID: "policy-uid", OutageSince: since},
+				// Without this, the check for losses would refuse first.
+				Overrides: []v1beta1.Override{v1beta1.OverrideLoss},
 			}
 			w.must(w.store.Store.Create(t.Context(), run))
 			done := w.finish("run")

@@ -206,14 +206,13 @@ func newReconciler(
 	env.Points.Warn = func(run *v1beta1.RecoveryRun, message string) { env.Event(run, v1beta1.ReasonWarning, "%s", message) }
 	env.Renderer = &rendering.Renderer{Keeper: env.Points, Engine: o.Engine, AlwaysDrill: o.Partial}
 	r := &Reconciler{
-		Env:       env,
-		actions:   map[recovery.Action]action.Func{},
-		jobs:      map[recovery.Job]action.Job{},
-		claims:    work.NewClaims(),
-		locks:     &record.Locks{Access: a, Notify: notify},
-		budgets:   &budget.Budgets{Access: a},
-		active:    &record.Records{Access: a},
-		rebuilder: &rebuilder.Rebuilder{Env: env},
+		Env:     env,
+		actions: map[recovery.Action]action.Func{},
+		jobs:    map[recovery.Job]action.Job{},
+		claims:  work.NewClaims(),
+		locks:   &record.Locks{Access: a, Notify: notify},
+		budgets: &budget.Budgets{Access: a},
+		active:  &record.Records{Access: a},
 	}
 	calls := newCallers(env, o.Post)
 	r.observer = &observe.Observer{
@@ -224,6 +223,7 @@ func newReconciler(
 		Access: a, Engine: o.Engine, Renderer: r.Renderer, Active: r.active, Hooks: calls.hooks, Work: pool,
 		Demand: o.Demand, Images: o.Images,
 	}
+	r.rebuilder = &rebuilder.Rebuilder{Env: env, Checker: r.checker}
 	r.planChecks = &periodic.Reconciler{Access: a, Checker: r.checker, History: r.History, Survey: o.Drainer.Survey, Role: o.Role}
 	r.planChecks.Release = releaser{Access: a, engine: o.Engine, post: o.Post}.afterCheck
 	r.add(

@@ -69,6 +69,15 @@ func (c *Cluster) Survey(ctx context.Context, p *Plan, next Successor) (map[mani
 	return l.claims, nil
 }
 
+// Backups is like Survey, but reads only the manifests.
+func (p *Plan) Backups() map[manifests.ID]loss.Backup {
+	claims := map[manifests.ID]loss.Backup{}
+	for _, v := range p.volumes {
+		claims[manifests.IDOf(v.claim)] = loss.Backup{By: v.source.String()}
+	}
+	return claims
+}
+
 func (v *view) survey(p *Plan, next Successor) (*live, error) {
 	bound := slices.DeleteFunc(v.list(query{kind: claimKind}), func(u *unstructured.Unstructured) bool {
 		owner := metav1.GetControllerOf(u)

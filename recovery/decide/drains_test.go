@@ -135,10 +135,10 @@ func TestRecordDrain(t *testing.T) {
 // TestDataOutside checks for each loss policy whether data outside of a cluster may be deleted.
 func TestDataOutside(t *testing.T) {
 	orders, pictures := manifests.ID{Group: "rds.aws.upbound.io", Kind: "Instance", Name: "orders"}, manifests.ID{Group: "s3.services.k8s.aws", Kind: "Bucket", Namespace: "shop", Name: "pictures"}
-	for _, policy := range []v1beta1.LossRule{v1beta1.LossRefuse, v1beta1.LossWarn} {
+	for _, policy := range []v1beta1.Disposable{"", v1beta1.DisposableObjectsAndVolumes} {
 		o := in(tearingDown, v1beta1.PhaseTeardown, known)
 		l := &o.Run.Status.Pinned.Plan.Teardown.Loss
-		l.Policy = policy
+		o.Run.Status.Pinned.Plan.Teardown.Disposable = policy
 		l.Waivers = []v1beta1.LossWaiver{
 			{Object: v1beta1.ObjectPattern{Kind: "Instance"}, Reason: "empty every morning", Until: metav1.NewTime(t0.Add(time.Hour))},
 			{Object: v1beta1.ObjectPattern{Name: "*"}, Reason: "names no kind", Until: metav1.NewTime(t0.Add(time.Hour))},

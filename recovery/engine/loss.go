@@ -22,11 +22,12 @@ type LossSettings struct {
 	Inventory *verify.Inventory
 	// ClusterID is the required UID of the kube-system namespace; empty for any.
 	ClusterID types.UID
+	// Save also returns the objects for a snapshot.
+	Save bool
 }
 
 // Loss implements Engine.
 func (e *engine) Loss(ctx context.Context, rendered *Rendered, target Target, settings LossSettings) (*loss.Preview, error) {
-	settings.Rules.Simulated = target.Simulated
 	p, err := loss.Inspect(ctx, rendered.State, loss.Options{
 		Config:       cmp.Or(target.Reads, target.Config),
 		Ask:          target.Config,
@@ -34,6 +35,8 @@ func (e *engine) Loss(ctx context.Context, rendered *Rendered, target Target, se
 		Clock:        e.Clock,
 		Log:          e.Log,
 		Rules:        settings.Rules,
+		Save:         settings.Save,
+		Simulated:    target.Simulated,
 		Inventory:    settings.Inventory,
 		Confidential: rendered.Confidential,
 		Makers:       rendered.Makers,

@@ -41,6 +41,8 @@ type Options struct {
 	Commit string `json:"commit,omitempty"`
 	// Since is the earliest time at which an attack can have begun.
 	Since metav1.Time `json:"since,omitzero"`
+	// Snapshot says what to read of the snapshots.
+	Snapshot point.SnapshotQuery `json:"snapshot,omitzero"`
 	// Ticket says which recovery point to restore.
 	Ticket point.Ticket `json:"ticket,omitzero"`
 }
@@ -62,6 +64,7 @@ type Answer struct {
 	Commit       string               `json:"commit,omitempty"`
 	Loss         *loss.Preview        `json:"loss,omitempty"`
 	Verification *report.Verification `json:"verification,omitempty"`
+	Snapshots    point.Snapshots      `json:"snapshots,omitzero"`
 	// Added are the commits that a promotion adds. Forward is true if they build on that of the plan.
 	Added   []source.LogEntry `json:"added,omitempty"`
 	Forward bool              `json:"forward,omitempty"`
@@ -84,7 +87,8 @@ func Seal(a Answer, recipient string) ([]byte, error) {
 	packed, err := pack.Pack(a)
 	if err == nil && len(packed) > pack.Most {
 		packed, err = pack.Pack(Answer{
-			Error: "the answer is too large for a request. Ask a user who may read the Secrets of the namespace to run the command",
+			Error: "the answer is too large for a request. " +
+				"Ask a user who may read the Secrets of the namespace to run the command, for a snapshot with --store and --store-key",
 		})
 	}
 	if err != nil {

@@ -9,12 +9,12 @@ import (
 	"slices"
 )
 
-// Add stores a point, reads each of its files back, and returns its name. If the plan already has it,
+// Add stores a point or a snapshot, reads each of its files back, and returns its name. If the plan already has it,
 // Add only reads it back, so a process can repeat the call after a crash.
 func (l *Library) Add(ctx context.Context, p Point) (string, error) {
 	l.adding.RLock()
 	defer l.adding.RUnlock()
-	entries, err := l.List(ctx, p.ID)
+	entries, err := l.list(ctx, p.prefix(), p.ID.inNames()+"-")
 	if err != nil {
 		return "", err
 	}
@@ -71,7 +71,8 @@ func (p *Point) repeats(e Entry) bool {
 // plan shares their packs.
 func (l *Library) related(p *Point) (entries []Entry) {
 	for _, known := range l.entries.Range {
-		if e := known.(Entry); e.plan.Namespace == p.Plan.Namespace && e.Repository == p.Spec.Source.URL {
+		e := known.(Entry)
+		if e.file.prefix == p.prefix() && e.plan.Namespace == p.Plan.Namespace && e.Repository == p.Spec.Source.URL {
 			entries = append(entries, e)
 		}
 	}

@@ -53,7 +53,7 @@ func (l *Library) OnlyOfNamesake(ctx context.Context, id ID, namespace, formerNa
 // plan's cluster is given, points from before a rename of the plan count, too. It ignores the ID of the query, so it is only for
 // holders of the key, who can read everything anyway. It fails if there is none.
 func (l *Library) Clusters(ctx context.Context, q Query, cluster string) (found []Entry, err error) {
-	entries, err := l.list(ctx, pointPrefix)
+	entries, err := l.list(ctx, pointPrefix, "")
 	slices.SortFunc(entries, func(a, b Entry) int { return b.Time.Compare(a.Time) })
 	var unreadable error
 	lastName := map[ID]string{} // a cluster that has taken another name leaves its old one to others

@@ -201,7 +201,7 @@ func (k Keeper) Prune(ctx context.Context, r Retention) error {
 		namespaces[plan.Namespace] = true
 		marked[client.ObjectKeyFromObject(&plan)] = plan.Status.Compromise != nil
 	}
-	entries, err := k.Points.list(ctx, pointPrefix)
+	entries, err := k.Points.list(ctx, pointPrefix, "")
 	if err != nil {
 		return err
 	}

@@ -84,6 +84,8 @@ type Entry struct {
 	file  fileName
 	blobs []string
 	plan  types.NamespacedName
+	// census is the blob with what ran in the cluster of a snapshot; empty if that never came up.
+	census string
 	// cluster is the name at that time. With nameInGit, the ID has an earlier one.
 	cluster string
 	// compromisedSince is that of the plan at that time. All inputs of the point are older.
@@ -113,19 +115,20 @@ func (e Entry) Listed() v1beta1.RecoveryPoint {
 
 // List returns the points of a cluster, the newest first. It reads no blobs.
 func (l *Library) List(ctx context.Context, id ID) ([]Entry, error) {
-	entries, err := l.list(ctx, pointPrefix+id.inNames()+"-")
+	entries, err := l.list(ctx, pointPrefix, id.inNames()+"-")
 	markSuspects(entries)
 	return entries, err
 }
 
-func (l *Library) list(ctx context.Context, prefix string) ([]Entry, error) {
-	names, err := l.files.List(ctx, prefix)
+// list returns the points or the snapshots of the clusters whose part of the name starts with owner.
+func (l *Library) list(ctx context.Context, prefix, owner string) ([]Entry, error) {
+	names, err := l.files.List(ctx, prefix+owner)
 	if err != nil {
 		return nil, fmt.Errorf("list the recovery points: %w", err)
 	}
 	var entries []Entry
 	for _, name := range slices.Backward(names) {
-		if file, ok := parseFileName(pointPrefix, name); ok {
+		if file, ok := parseFileName(prefix, name); ok {
 			entries = append(entries, Entry{Name: file.short(), file: file})
 		}
 	}
@@ -146,7 +149,7 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 	}
 	e.Run, e.Commit, e.Time, e.Rank = m.Run, m.Commit, m.Time, m.Rank()
 	e.Digest, e.ClusterDigest = m.Digest, m.ClusterDigest
-	e.Simulated, e.Promoted = m.Simulated, m.Promoted
+	e.Simulated, e.Promoted, e.census = m.Simulated, m.Promoted, m.Files[censusOfSnapshot]
 	e.ID, e.plan, e.Repository = m.ID, m.Plan, m.Spec.Source.URL
 	e.cluster, e.compromisedSince = m.Spec.Cluster.Name, m.CompromisedSince
 	e.blobs, e.Data, e.remembers = m.blobs(), m.aboutData(), m.Data != nil
@@ -176,7 +179,7 @@ func (l *Library) Load(ctx context.Context, e Entry) (*Point, error) {
 		p.Setting, err = l.setting(ctx, m)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("recovery point %s: %w", e.Name, err)
+		return nil, fmt.Errorf("%s: %w", e.file.title(), err)
 	}
 	for i, name := range names {
 		p.Inputs.Files[name] = files[i]
@@ -188,16 +191,16 @@ func (l *Library) Load(ctx context.Context, e Entry) (*Point, error) {
 func (l *Library) manifest(ctx context.Context, file fileName) (*manifest, error) {
 	content, err := l.read(ctx, file.String(), forPoint, file.signature)
 	if err != nil {
-		return nil, fmt.Errorf("recovery point %s: %w", file.short(), err)
+		return nil, fmt.Errorf("%s: %w", file.title(), err)
 	}
 	m := &manifest{}
 	switch err := json.Unmarshal(content, m); {
 	case m.Format > format:
-		return nil, fmt.Errorf("recovery point %s: %w", file.short(), errNewer)
+		return nil, fmt.Errorf("%s: %w", file.title(), errNewer)
 	case err != nil:
-		return nil, fmt.Errorf("recovery point %s: %w", file.short(), errDamaged)
+		return nil, fmt.Errorf("%s: %w", file.title(), errDamaged)
 	case fileNameOf(&m.Point, file.signature) != file:
-		return nil, fmt.Errorf("recovery point %s: %w", file.short(), unusable("it is a renamed copy of a point of another cluster or time"))
+		return nil, fmt.Errorf("%s: %w", file.title(), unusable("it is a renamed copy of a point of another cluster or time"))
 	}
 	return m, nil
 }

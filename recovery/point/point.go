@@ -5,8 +5,8 @@
 // is compressed, encrypted, and named after a signature of its content: see Key. Blobs are written
 // before the point that names them, so a process that is killed leaves no incomplete point.
 //
-// The same store keeps the final reports of all runs, the Secrets of spec.keptSecrets and kept CA keys: see Report and
-// AddSecrets. Library reads and writes the files. Keeper is what runs and requests do with them.
+// The same store keeps the final reports of all runs, snapshots, the Secrets of spec.keptSecrets and kept CA keys: see Report,
+// AddSnapshot and AddSecrets. Library reads and writes the files. Keeper is what runs and requests do with them.
 package point
 
 import (
@@ -61,6 +61,9 @@ type Point struct {
 	Restored *v1beta1.DataRecord `json:"restored,omitempty"`
 	Data     *data.Memory        `json:"data,omitempty"`
 
+	// Index is set only in a snapshot: see AddSnapshot.
+	Index string `json:"index,omitempty"`
+
 	// Setting is what surrounds the manifests.
 	Setting Setting `json:"-"`
 	// Inputs are the commits, charts and artifacts.
@@ -101,10 +104,11 @@ func (m *manifest) blobs() []string {
 type fileName struct{ prefix, owner, time, signature string }
 
 const (
-	pointPrefix   = "point-"
-	reportPrefix  = "report-"
-	secretsPrefix = "secrets-"
-	timeLayout    = "20060102T150405.000Z"
+	pointPrefix    = "point-"
+	snapshotPrefix = "snapshot-"
+	reportPrefix   = "report-"
+	secretsPrefix  = "secrets-"
+	timeLayout     = "20060102T150405.000Z"
 	// shortSignature is how much of the signature users see.
 	shortSignature = 8
 )
@@ -120,7 +124,22 @@ func parseFileName(prefix, s string) (fileName, bool) {
 }
 
 func fileNameOf(p *Point, signature string) fileName {
-	return fileName{prefix: pointPrefix, owner: p.ID.inNames(), time: stamp(p.Time), signature: signature}
+	return fileName{prefix: p.prefix(), owner: p.ID.inNames(), time: stamp(p.Time), signature: signature}
+}
+
+func (p *Point) prefix() string {
+	if p.Index != "" {
+		return snapshotPrefix
+	}
+	return pointPrefix
+}
+
+// title names a point or a snapshot in a message.
+func (n fileName) title() string {
+	if n.prefix == snapshotPrefix {
+		return "snapshot " + n.short()
+	}
+	return "recovery point " + n.short()
 }
 
 // stamp returns a time for a name. Stamps sort like their times.

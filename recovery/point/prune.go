@@ -45,16 +45,17 @@ func (r Retention) expired(entries []Entry, now time.Time) (old []Entry) {
 	return old
 }
 
-// Prune deletes the expired points of all clusters. It deletes a blob if no point has named it in this call and in
+// Prune deletes the expired points and snapshots of all clusters. It deletes a blob if none has named it in this call and in
 // the one before, which leaves another process time to finish a point. It stops at the first error.
 func (l *Library) Prune(ctx context.Context, r Retention, now time.Time) error {
-	all, err := l.list(ctx, pointPrefix)
+	all, err := everything(ctx, l, "")
 	if err != nil {
 		return err
 	}
 	byCluster := map[string][]Entry{}
 	for _, e := range all {
-		byCluster[e.file.owner] = append(byCluster[e.file.owner], e)
+		group := e.file.prefix + e.file.owner
+		byCluster[group] = append(byCluster[group], e)
 	}
 	for _, entries := range byCluster {
 		markSuspects(entries)
@@ -63,6 +64,16 @@ func (l *Library) Prune(ctx context.Context, r Retention, now time.Time) error {
 		}
 	}
 	return errors.Join(l.pruneSecrets(ctx, r, now), l.pruneBlobs(ctx))
+}
+
+// everything is Library.list for all files that name blobs: the snapshots, and then the points.
+func everything(ctx context.Context, l *Library, owner string) ([]Entry, error) {
+	points, err := l.list(ctx, pointPrefix, owner)
+	if err != nil {
+		return nil, err
+	}
+	snapshots, err := l.list(ctx, snapshotPrefix, owner)
+	return append(snapshots, points...), err
 }
 
 // pruneCluster deletes old points, unless the best of those that stay is damaged.
@@ -78,7 +89,7 @@ func (l *Library) pruneCluster(ctx context.Context, entries, old []Entry) error 
 	}
 	for _, e := range slices.Backward(old) { // a point must not outlive the later one that makes it suspect
 		if err := l.files.Delete(ctx, e.file.String()); err != nil {
-			return fmt.Errorf("delete recovery point %s: %w", e.Name, err)
+			return fmt.Errorf("delete %s: %w", e.file.title(), err)
 		}
 		l.entries.Delete(e.file)
 	}
@@ -103,7 +114,7 @@ func (l *Library) pruneBlobs(ctx context.Context) error {
 		}
 		names = append(names, ofKey...)
 	}
-	points, err := l.list(ctx, pointPrefix)
+	points, err := everything(ctx, l, "")
 	if err != nil {
 		return err
 	}

@@ -44,7 +44,7 @@ func (l *Library) setting(ctx context.Context, m *manifest) (s Setting, err erro
 
 // Plans returns the plans that have a point, in order. unreadable is the error of a point that does not show its plan.
 func (l *Library) Plans(ctx context.Context) (plans []types.NamespacedName, unreadable, err error) {
-	entries, err := l.list(ctx, pointPrefix)
+	entries, err := l.list(ctx, pointPrefix, "")
 	for _, e := range entries {
 		if e.Err != nil {
 			unreadable = e.Err

@@ -20,6 +20,8 @@ const (
 	JobApply recovery.Job = "Apply"
 	// JobVerify compares the cluster with the manifests.
 	JobVerify recovery.Job = "Verify"
+	// JobAsBefore compares a verified cluster with the one that ran before.
+	JobAsBefore recovery.Job = "RunsAsBefore"
 )
 
 // Provision creates the Cluster and waits for its control plane.
@@ -160,11 +162,11 @@ const markTimeout = time.Minute
 func Verification(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.RecoveredAt != nil {
 		if meta.IsStatusConditionTrue(o.Cluster.Conditions, v1beta1.ConditionGitStateApplied) {
-			return recovery.Decision{Action: recovery.Advance, Message: recovery.Verdict(o.Run)}
+			return afterRecount(o, recovery.Verdict(o.Run))
 		}
 		if o.Run.Status.Waiting != nil && !o.Now.Before(o.Run.Status.RecoveredAt.Add(markTimeout)) {
-			return recovery.Decision{Action: recovery.Advance, Message: fmt.Sprintf("%s; the condition %s could not be set on Cluster %s",
-				recovery.Verdict(o.Run), v1beta1.ConditionGitStateApplied, o.Run.Status.Target.Name)}
+			return afterRecount(o, fmt.Sprintf("%s; the condition %s could not be set on Cluster %s",
+				recovery.Verdict(o.Run), v1beta1.ConditionGitStateApplied, o.Run.Status.Target.Name))
 		}
 		return recovery.Decision{Action: recovery.MarkApplied}
 	}
@@ -177,4 +179,12 @@ func Verification(o recovery.Observation) recovery.Decision {
 		return recovery.WithManifests(o, JobVerify.Start)
 	}
 	return JobVerify.Await(o, "the comparison of the cluster with Git")
+}
+
+// afterRecount ends the verification when the cluster was compared with the old one. That does not count as recovery time.
+func afterRecount(o recovery.Observation, message string) recovery.Decision {
+	if o.HasStore && !JobAsBefore.Done(o.Run) {
+		return JobAsBefore.Await(o, "the comparison with the cluster that ran before")
+	}
+	return recovery.Decision{Action: recovery.Advance, Message: message}
 }

@@ -105,6 +105,7 @@ func (r *Report) outcome(run *v1beta1.RecoveryRun) {
 			r.DowntimeSeconds = new(recovery.RecoveredAt(run).Sub(s.DownSince.Time).Seconds())
 		}
 	}
+	r.AsBefore = meta.FindStatusCondition(s.Conditions, v1beta1.ConditionRunsAsBefore).DeepCopy()
 	if of := run.Spec.Drill.Rehearses; of != nil {
 		r.Rehearsed = of.Name
 	}

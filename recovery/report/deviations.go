@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
@@ -41,8 +43,8 @@ func DeviationsOf(r *Report) []Deviation {
 	if r.LossUnknown != "" {
 		d.add("LossUnknown", "data loss unknown: "+r.LossUnknown)
 	}
-	if r.Loss != nil && r.Loss.Total > 0 {
-		d.add("Lost", fmt.Sprintf("%d objects, fields or volumes of the previous cluster may be lost", r.Loss.Total))
+	if r.Loss != nil && r.Loss.Count() > 0 {
+		d.add("Lost", fmt.Sprintf("%d objects, fields or volumes of the previous cluster may be lost", r.Loss.Count()))
 	}
 	if r.Truncated != "" {
 		d.add("Truncated", r.Truncated)
@@ -65,6 +67,9 @@ func (d *deviations) count(kind, what string, examples []string, count int) {
 }
 
 func (d *deviations) outcome(r *Report) {
+	if c := r.AsBefore; c != nil && c.Status == metav1.ConditionFalse {
+		d.add("NotAsBefore", c.Message)
+	}
 	if r.CleanedUp != nil && !*r.CleanedUp {
 		d.add("NotCleanedUp", "cleanup is incomplete: some resources may still exist")
 	}

@@ -80,6 +80,8 @@ type Report struct {
 	Drilled []drill.Change `json:"drilled,omitempty"`
 	// Exposure is set if the plan is marked as compromised.
 	Exposure *Exposure `json:"exposure,omitempty"`
+	// AsBefore says whether all that ran in the old cluster runs in the new one; absent if the run verified none.
+	AsBefore *metav1.Condition `json:"asBefore,omitempty"`
 	// LossUnknown is why the loss is unknown; empty when it is known.
 	LossUnknown string `json:"lossUnknown,omitempty"`
 	// Attestation is a DSSE envelope with the final report as it was stored; absent if that is not signed.

@@ -48,7 +48,15 @@ func (r *Report) Rows() []Row {
 	if r.Simulated {
 		cluster.Note = "simulated: no container ran"
 	}
-	return slices.Concat(filled([]Row{{Name: "run", Value: r.Run}, cluster}), r.RequestRows(), r.SourceRows(), r.ResultRows(), r.DataRows())
+	first := []Row{{Name: "run", Value: r.Run}, cluster}
+	if c := r.AsBefore; c != nil {
+		first = append(first, Row{Name: "runs as before", Value: asBefore[c.Status], Note: c.Message})
+	}
+	return slices.Concat(filled(first), r.RequestRows(), r.SourceRows(), r.ResultRows(), r.DataRows())
+}
+
+var asBefore = map[metav1.ConditionStatus]string{
+	metav1.ConditionTrue: "yes", metav1.ConditionFalse: "no", metav1.ConditionUnknown: "unknown",
 }
 
 // RequestRows say who requested and approved the run, why and when.

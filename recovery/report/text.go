@@ -136,7 +136,7 @@ func (r *Report) path(b *bytes.Buffer) {
 var shownElsewhere = map[string]bool{
 	"Simulated": true, "Retry": true, "OptionalFailed": true, "Missing": true, "Changed": true, "Unhealthy": true,
 	"Exempt": true, "Extra": true, "NotProvable": true, "NotReported": true, "Weak": true, "LossUnknown": true,
-	"Lost": true, "Adopted": true, "ObjectiveMissed": true, "DataTooOld": true,
+	"Lost": true, "Adopted": true, "ObjectiveMissed": true, "DataTooOld": true, "NotAsBefore": true,
 }
 
 func (r *Report) deviations(b *bytes.Buffer) {
@@ -209,7 +209,10 @@ func (r *Report) loss(b *bytes.Buffer) {
 		b.WriteString("\ndata loss unknown: " + r.LossUnknown + "\n")
 	}
 	if r.Loss != nil {
-		fmt.Fprintf(b, "\nlost with the previous cluster: %d objects, fields or volumes\n", r.Loss.Total)
+		fmt.Fprintf(b, "\nlost with the previous cluster: %d objects, fields or volumes\n", r.Loss.Count())
+		if r.Loss.Snapshot != "" {
+			fmt.Fprintf(b, "its objects are in a snapshot: refloat loss %s -n %s --snapshot %s\n", r.Plan, r.Namespace, r.Loss.Snapshot)
+		}
 		if r.NoRestore() {
 			b.WriteString("the run restored no data\n")
 		}

@@ -17,6 +17,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
+// CheckLoss is the name of the check of a plan that tells beforehand why a teardown would be refused.
+const CheckLoss = "Loss"
+
 // deletingTimeout is how long a run waits for a silent cluster that is already being deleted.
 const deletingTimeout = 10 * time.Second
 
@@ -133,9 +136,9 @@ func RecordLossAgain(run *v1beta1.RecoveryRun, found LossFound, at time.Time) {
 // JudgeLoss decides whether a cluster may be deleted. It returns a Fault if not, otherwise a note
 // for users, which may be empty.
 func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*recovery.Fault, string) {
-	policy, plan := recovery.OutgoingPlan(run).Teardown.Loss, recovery.OutgoingSide(run).Plan
+	policy, plan := recovery.OutgoingPlan(run).Teardown, recovery.OutgoingSide(run).Plan
 	// The data of a dead cluster is already lost, and often it is unknown what it was.
-	warn := policy.Policy == v1beta1.LossWarn || !recovery.IntentOf(run).Graceful()
+	warn := run.Spec.Ignores(v1beta1.OverrideLoss) || !recovery.IntentOf(run).Graceful()
 	list := fmt.Sprintf("refloat loss %s -n %s", plan, run.Namespace)
 	if found.irrelevant(run) {
 		return nil, fmt.Sprintf("Cluster %s is already being deleted; data loss unknown: %s", cluster, found.Unreadable)
@@ -143,10 +146,11 @@ func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*reco
 	if found.Preview == nil {
 		// A schedule cannot know whether a silent cluster is dead or behind a broken network.
 		allowed := found.Silent && run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Schedule == nil &&
-			(policy.Unreachable == v1beta1.UnreachableAllowRebuild || recovery.Proposed(run)) // the approver sees that the losses are unknown
+			(policy.Loss.Unreachable == v1beta1.UnreachableAllowRebuild || recovery.Proposed(run)) // the approver sees that the losses are unknown
+		dispensable := found.Silent && policy.Disposable == v1beta1.DisposableObjectsAndVolumes
 		// A repetition replaces only what its first run left half built, often with an API that has no backend.
 		halfBuilt := recovery.Repeats(run) && !recovery.FailsOver(run) && !found.LongAfterFailure
-		if warn || allowed || halfBuilt {
+		if warn || allowed || dispensable || halfBuilt {
 			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}
 		fault := recovery.Faultf(v1beta1.ReasonLossUnknown,
@@ -161,7 +165,7 @@ func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*reco
 	if found.Preview.Clean() {
 		return nil, ""
 	}
-	what := fmt.Sprintf("%s would be lost with Cluster %s: %s", Losses(found.Preview), cluster, namesOf(found.Preview))
+	what := WouldLose(found.Preview, cluster)
 	if warn {
 		return nil, what
 	}
@@ -170,7 +174,16 @@ func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*reco
 	return fault.WithRemedy(
 		"see what would be lost, and who wrote it: "+list,
 		"commit the objects that you need to the repository (see docs/guides/loss.md)",
-		"or accept the loss: spec.teardown.loss.waivers of plan "+plan), ""
+		"or allow the loss: spec.teardown.disposable or spec.teardown.loss.waivers of plan "+plan), ""
+}
+
+// WouldLose counts the losses that no rule excuses, and names the first ones with the manager that last wrote each.
+func WouldLose(p *loss.Preview, cluster string) string {
+	var names []string
+	for _, i := range p.Counting() {
+		names = append(names, LossLine(i))
+	}
+	return fmt.Sprintf("%s would be lost with Cluster %s: %s", Losses(p), cluster, recovery.Some(names))
 }
 
 // keepOutside says what to do about data outside of the cluster, which no repository can hold.
@@ -185,13 +198,12 @@ func keepOutside(p *loss.Preview) string {
 // of its API services is broken.
 func remedy(operation v1beta1.Operation, silent bool) string {
 	if !silent {
-		return "make all of its APIs readable (delete APIServices without a backend: kubectl get apiservices), " +
-			"or set spec.teardown.loss.policy of the plan to Warn"
+		return "make all of its APIs readable (delete APIServices without a backend: kubectl get apiservices), or add --override loss"
 	}
 	if operation == v1beta1.OperationRebuild {
 		return "make it reachable, or, if it is dead, add --ungraceful (spec.expect.state: Unreachable)"
 	}
-	return "make it reachable, or set spec.teardown.loss.policy of the plan to Warn"
+	return "make it reachable, or add --override loss"
 }
 
 // Losses counts the losses that no rule excuses, such as "3 objects, 1 volume".
@@ -224,15 +236,6 @@ func Losses(p *loss.Preview) string {
 		summary += fmt.Sprintf(" and %d more", rest)
 	}
 	return summary
-}
-
-// namesOf returns the first losses, with the manager that last wrote each.
-func namesOf(p *loss.Preview) string {
-	var names []string
-	for _, i := range p.Counting() {
-		names = append(names, LossLine(i))
-	}
-	return recovery.Some(names)
 }
 
 // LossLine describes one lost item in a few words.
@@ -289,9 +292,9 @@ func (f LossFound) Consequences() []string {
 
 // LossRules returns the loss rules of a plan.
 func LossRules(plan v1beta1.RecoveryPlanSpec, now time.Time) loss.Rules {
-	policy := plan.Teardown.Loss
-	rules := loss.Rules{Now: now, DisposableData: policy.DisposableData}
-	for _, w := range policy.Waivers {
+	disposable := plan.Teardown.Disposable
+	rules := loss.Rules{Now: now, DisposableObjects: disposable != "", DisposableVolumes: disposable == v1beta1.DisposableObjectsAndVolumes}
+	for _, w := range plan.Teardown.Loss.Waivers {
 		if w.Leftover != "" {
 			continue // its empty pattern would match every object
 		}
@@ -299,7 +302,6 @@ func LossRules(plan v1beta1.RecoveryPlanSpec, now time.Time) loss.Rules {
 	}
 	rules.Kept = recovery.KeptSecrets(plan)
 	rules.Undrained = plan.Teardown.Drain.Policy == v1beta1.DrainSkip
-	rules.OnlyWaived = policy.Policy == v1beta1.LossWarn
 	return rules
 }
 

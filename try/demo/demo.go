@@ -71,7 +71,7 @@ const objective = 5 * time.Minute
 
 // Prepare makes a plan that of a development cluster, whose data may be lost.
 func Prepare(plan *v1beta1.RecoveryPlan) {
-	plan.Spec.Teardown.Loss.Policy = v1beta1.LossWarn
+	plan.Spec.Teardown.Disposable = v1beta1.DisposableObjectsAndVolumes
 	plan.Spec.Objective.RecoveryTime = &metav1.Duration{Duration: objective}
 }
 

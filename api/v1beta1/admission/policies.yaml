@@ -273,8 +273,11 @@ spec:
       messageExpression: "'spec.user must be the user who creates the request, ' + request.userInfo.username"
     - expression: "!has(object.spec.groups) || object.spec.groups.all(g, g in request.userInfo.groups)"
       message: spec.groups can only have groups of the user who creates the request
-    - expression: "object.spec.type != 'Register' || authorizer.group('refloat.dev').resource('recoveryruns').namespace(request.namespace).check('create').allowed()"
+    - expression: "!(object.spec.type in ['Register', 'Snapshot']) || authorizer.group('refloat.dev').resource('recoveryruns').namespace(request.namespace).check('create').allowed()"
       message: this needs the role refloat-operator, or another one that may create runs
+      reason: Forbidden
+    - expression: "object.spec.type != 'SnapshotWithSecrets' || authorizer.group('').resource('secrets').namespace(request.namespace).check('get').allowed()"
+      message: this needs the right to read the Secrets of the namespace
       reason: Forbidden
     - expression: "!(object.spec.type in ['Release', 'PreviewPromotion']) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('override').allowed()"
       message: this needs the role refloat-administrator, or another one with the verb override on the plan

@@ -36,7 +36,7 @@ func TestSmallestPlan(t *testing.T) {
 	if err := json.Unmarshal(raw, &p); err != nil {
 		t.Fatal(err)
 	}
-	if p.Cluster.CA != v1beta1.CARotate || *p.Cluster.Ready.MinReadyNodes != 1 || p.Waves.Timeout.Minutes() != 10 || p.Teardown.Loss.Policy != v1beta1.LossRefuse || *p.RunHistoryLimit != 100 {
+	if p.Cluster.CA != v1beta1.CARotate || *p.Cluster.Ready.MinReadyNodes != 1 || p.Waves.Timeout.Minutes() != 10 || p.Teardown.Loss.Unreachable != v1beta1.UnreachableRefuse || *p.RunHistoryLimit != 100 {
 		t.Errorf("defaults: %s", raw)
 	}
 	for _, field := range [][]string{{"source", "url"}, {"cluster", "name"}, {"cluster", "path"}, {"state"}} {

@@ -91,6 +91,7 @@ spec:
                   - ApprovalWaiting
                   - RunFailed
                   - FellBack
+                  - NotAsBefore
                   - Unrecoverable
                   - RebuildLate
                   - DrillMissed
@@ -312,6 +313,7 @@ spec:
                       - ApprovalWaiting
                       - RunFailed
                       - FellBack
+                      - NotAsBefore
                       - Unrecoverable
                       - RebuildLate
                       - DrillMissed

@@ -90,13 +90,16 @@ spec:
                 type: string
               type:
                 description: |-
-                  Type is what the user asks for. Register needs the right to create runs. Release and
+                  Type is what the user asks for. Register and Snapshot need the right to create runs, and SnapshotWithSecrets
+                  the right to read the Secrets of the namespace. Release and
                   PreviewPromotion need the verb override on the plan. MarkCompromised and Release need the right to patch the plan.
                   Restore needs the right to create plans, and the key of the store.
                 enum:
                 - Credentials
                 - Check
                 - Loss
+                - Snapshot
+                - SnapshotWithSecrets
                 - Verify
                 - VerifyLatest
                 - Register

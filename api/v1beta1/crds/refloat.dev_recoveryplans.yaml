@@ -1277,6 +1277,15 @@ spec:
                 description: Teardown sets whether runs may delete the cluster, and
                   what they do before that.
                 properties:
+                  disposable:
+                    description: |-
+                      Disposable lets a run delete the cluster although it has objects or manual changes that are not in the
+                      repository. The snapshot keeps them, and the report lists them. With Objects, a volume without a backup still stops
+                      the run. With ObjectsAndVolumes, its data is lost. By default, every loss stops the run.
+                    enum:
+                    - Objects
+                    - ObjectsAndVolumes
+                    type: string
                   drain:
                     description: |-
                       Drain sets how Refloat deletes load balancers, volumes and other external resources before it
@@ -1304,31 +1313,14 @@ spec:
                     type: object
                   loss:
                     default: {}
-                    description: |-
-                      Loss sets what happens if the cluster has objects or data that are neither in the repository
-                      nor in a backup.
+                    description: Loss has the exceptions for a cluster that is not
+                      disposable.
                     properties:
-                      disposableData:
-                        description: |-
-                          DisposableData is the reason why the data of all volumes may be lost. To allow this for
-                          single objects, claims or namespaces, annotate them with refloat.dev/disposable.
-                        maxLength: 1024
-                        minLength: 1
-                        type: string
-                      policy:
-                        default: Refuse
-                        description: |-
-                          Policy is Refuse (fail before anything is deleted, unless every loss has a waiver) or Warn (list the
-                          losses in the report and continue).
-                        enum:
-                        - Refuse
-                        - Warn
-                        type: string
                       unreachable:
                         default: Refuse
                         description: |-
-                          Unreachable applies to clusters that do not answer, unless policy is Warn. It is Refuse, or
-                          AllowRebuild (a Rebuild may delete a cluster that has not answered for a minute).
+                          Unreachable applies to clusters that do not answer, unless their objects and volumes are disposable. It is Refuse,
+                          or AllowRebuild (a Rebuild may delete a cluster that has not answered for a minute).
                         enum:
                         - Refuse
                         - AllowRebuild
@@ -1424,6 +1416,13 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: set
+                  snapshot:
+                    description: 'Snapshot sets what the store gets of the cluster
+                      before each deletion: Full, the default, or WithoutSecrets.'
+                    enum:
+                    - Full
+                    - WithoutSecrets
+                    type: string
                   timeout:
                     default: 30m
                     description: Timeout from the deletion of the Cluster until all

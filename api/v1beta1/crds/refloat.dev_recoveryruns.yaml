@@ -168,17 +168,18 @@ spec:
                 type: string
               overrides:
                 description: |-
-                  Overrides lists protections to ignore: Holds (delete the cluster although a Hold protects it)
-                  and Unrecoverable (delete it although it cannot be rebuilt). They require reason and
-                  requestedBy, and are stored in the report.
+                  Overrides lists protections to ignore: Holds (delete the cluster although a Hold protects it),
+                  Unrecoverable (delete it although it cannot be rebuilt) and Loss (delete it although objects or data
+                  would be lost, or cannot be read). They require reason and requestedBy, and are stored in the report.
                 items:
                   description: Override is a protection of the cluster that a run
                     ignores.
                   enum:
                   - Holds
                   - Unrecoverable
+                  - Loss
                   type: string
-                maxItems: 2
+                maxItems: 3
                 type: array
                 x-kubernetes-list-type: set
               planRef:

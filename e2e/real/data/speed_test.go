@@ -60,7 +60,7 @@ func (b *bed) followGuide() (waited time.Duration) {
 	name := "guide-" + time.Now().Format("150405")
 	b.cluster(plan).complete(`{apiVersion: velero.io/v1, kind: Backup, metadata: {name: ` + name + `, namespace: velero, labels: {velero.io/schedule-name: nightly}},
 		spec: {includedNamespaces: [shop, blog], defaultVolumesToFsBackup: true}}`)
-	b.changePlan("  data: {}\n", "  teardown: {loss: {policy: Warn}}\n", "path: velero", "path: tools")
+	b.changePlan("  data: {}\n", "  teardown: {disposable: ObjectsAndVolumes}\n", "path: velero", "path: tools")
 	b.applyPlan(b.planFile)
 	b.rebuild()
 	c, started := b.cluster(plan), time.Now()

@@ -161,7 +161,7 @@ spec:
   source: {url: %[2]q, ref: {branch: main}, secretRef: {name: git}}
   cluster: {name: %[1]s, path: %[3]s, %[5]s}
   state: [{path: %[4]s}]
-  teardown: {loss: {policy: Warn}}
+  teardown: {disposable: ObjectsAndVolumes}
 `, name, s.repository, cluster, state, more))
 }
 

@@ -59,7 +59,7 @@ func startCloud(t *testing.T) *cloud {
 	must(t, os.WriteFile(c.planFile, []byte(strings.NewReplacer(
 		"namespace: fleet", "namespace: default", "https://git.example.com/platform/fleet.git", "file://"+c.repo.Git("rev-parse", "--show-toplevel"),
 		"examples/providers/aws-ec2/", "", "examples/shop/clusters/dev", "state", "v1.35.8", assets.KubernetesVersion, "ami-0123456789abcdef0", image.ImageID,
-	).Replace(read(t, example+"plan.yaml"))+"  teardown: {loss: {disposableData: it is a test}}\n"), 0o600))
+	).Replace(read(t, example+"plan.yaml"))+"  teardown: {disposable: ObjectsAndVolumes}\n"), 0o600))
 	return c
 }
 

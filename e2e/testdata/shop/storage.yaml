@@ -21,7 +21,7 @@ spec:
           image: registry.example.com/shop/postgres:17
           volumeMounts: [{name: data, mountPath: /var/lib/postgresql}]
   volumeClaimTemplates:
-    - metadata: {name: data}
+    - metadata: {name: data, annotations: {refloat.dev/disposable: test data}}
       spec:
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 1Gi}}

@@ -38,6 +38,8 @@ kinds:
           for: the claims to be bound
           within: 10m
       restored: ${claims.filter(c, c.spec.?volumeName.orValue('').startsWith(name)).map(c, c.metadata.namespace + '/' + c.metadata.name)}
+  - match: [Ingress.networking.k8s.io]
+    hosts: spec.rules.host
   - match: [HorizontalPodAutoscaler.autoscaling]
     scaleTarget: spec.scaleTargetRef
     # Only the status of an autoscaler records that it scaled to zero. Otherwise it reports ScalingDisabled.

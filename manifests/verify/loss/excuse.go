@@ -39,6 +39,10 @@ func (j *judge) excuse(i Item) string {
 			return fmt.Sprintf("waived until %s: %s", text.Timestamp(w.Until), bounded(w.Reason))
 		}
 	}
+	isVolume := i.What == Data && i.Outside == ""
+	if j.DisposableObjects && i.What != Data || j.DisposableVolumes && isVolume {
+		return "the plan declares the cluster disposable"
+	}
 	return ""
 }
 

@@ -34,14 +34,14 @@ func TestExcuses(t *testing.T) {
 		left  string
 		note  string
 	}{
-		"nothing":                   {left: "Data Fields Object"},
-		"object waived":             {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Kind: "ConfigMap"}, later)}}, left: "Data Fields"},
-		"expired":                   {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Kind: "ConfigMap"}, now)}}, left: "Data Fields Object", note: "the waiver of ConfigMap */* expired"},
-		"no data without its kind":  {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Namespace: "shop"}, later)}}, left: "Data"},
-		"data by its kind":          {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Kind: "PersistentVolumeClaim", Namespace: "shop"}, later)}}, left: "Fields Object"},
-		"another namespace":         {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Namespace: "sh?"}, later)}}, left: "Data Fields Object"},
-		"disposable data":           {rules: loss.Rules{DisposableData: "caches"}, left: "Fields Object"},
-		"no container wrote a byte": {rules: loss.Rules{Simulated: true}, left: "Fields Object"},
+		"nothing":                        {left: "Data Fields Object"},
+		"object waived":                  {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Kind: "ConfigMap"}, later)}}, left: "Data Fields"},
+		"expired":                        {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Kind: "ConfigMap"}, now)}}, left: "Data Fields Object", note: "the waiver of ConfigMap */* expired"},
+		"no data without its kind":       {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Namespace: "shop"}, later)}}, left: "Data"},
+		"data by its kind":               {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Kind: "PersistentVolumeClaim", Namespace: "shop"}, later)}}, left: "Fields Object"},
+		"another namespace":              {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Namespace: "sh?"}, later)}}, left: "Data Fields Object"},
+		"disposable objects":             {rules: loss.Rules{DisposableObjects: true}, left: "Data"},
+		"disposable objects and volumes": {rules: loss.Rules{DisposableObjects: true, DisposableVolumes: true}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			test.rules.Now = now
@@ -52,6 +52,9 @@ func TestExcuses(t *testing.T) {
 			}
 			if got := strings.Join(left, " "); got != test.left || p.Clean() != (test.left == "") {
 				t.Errorf("left %q, want %q", got, test.left)
+			}
+			if len(p.Lost) != 3 || p.Count() != 3 {
+				t.Errorf("the report would list %d losses and count %d, want all 3", len(p.Lost), p.Count())
 			}
 			if !strings.Contains(strings.Join(p.Notes, "\n"), test.note) || (test.note == "") != (len(p.Notes) == 0) {
 				t.Errorf("notes %q, want %q", p.Notes, test.note)
@@ -68,11 +71,11 @@ func TestExcusesOfDataOnNodes(t *testing.T) {
 		rules loss.Rules
 		left  int
 	}{
-		"nothing":                   {left: 1},
-		"waived without its kind":   {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Namespace: "shop"}, later)}}, left: 1},
-		"waived by its kind":        {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Kind: "StatefulSet"}, later)}}},
-		"disposable data":           {rules: loss.Rules{DisposableData: "caches"}},
-		"no container wrote a byte": {rules: loss.Rules{Simulated: true}},
+		"nothing":                 {left: 1},
+		"waived without its kind": {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Namespace: "shop"}, later)}}, left: 1},
+		"waived by its kind":      {rules: loss.Rules{Waivers: []loss.Waiver{waiver(manifests.Pattern{Kind: "StatefulSet"}, later)}}},
+		"disposable objects":      {rules: loss.Rules{DisposableObjects: true}, left: 1},
+		"disposable volumes":      {rules: loss.Rules{DisposableVolumes: true}},
 	} {
 		test.rules.Now = now
 		if got := loss.Judge(contents(live), test.rules).Total; got != test.left {

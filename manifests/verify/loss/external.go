@@ -38,8 +38,6 @@ func (j *judge) externalResources() []Item {
 			item.Class, item.Reason = Derived, "it is already being deleted"
 		case j.Undrained:
 			item.Class, item.Reason = Retained, "the plan skips the drain: its external resource is kept and may cost money"
-		case item.Class == Lost && j.OnlyWaived && !j.WaivesData(l.ID):
-			item.Class, item.Reason = Retained, "no waiver names it; with policy Warn, external resources are deleted only if a waiver names them"
 		}
 		out = append(out, item)
 	}

@@ -6,10 +6,14 @@ import (
 	"slices"
 
 	"github.com/go-logr/logr"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -30,6 +34,10 @@ type Options struct {
 	Confidential *redact.Texts
 	Clock        clock.Clock
 	Log          logr.Logger
+	// Simulated is true if the cluster runs no containers. Its volumes count all the same.
+	Simulated bool
+	// Save also returns the objects for a snapshot.
+	Save bool
 	Rules
 }
 
@@ -43,6 +51,17 @@ const (
 // unknown.
 func Inspect(ctx context.Context, objects []manifests.Object, o Options) (*Preview, error) {
 	c := Contents{Managers: managers(objects), Manifests: objects, Makers: o.Makers}
+	saved, count := &saver{contents: map[manifests.ID][]byte{}}, &counter{}
+	listing := &verify.Listing{Whole: whole, Keep: needed, All: o.Save, Each: func(l verify.Live) { c.Live = append(c.Live, l) }}
+	listing.Read = func(r cluster.Resource, m *metav1.PartialObjectMetadata, u *unstructured.Unstructured) {
+		count.add(manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.Namespace, Name: m.Name}, m, u)
+		if o.Save {
+			saved.add(r, m, u)
+		}
+	}
+	if o.DisposableObjects {
+		listing.Unanswered = func(gv schema.GroupVersion) { c.Unanswered = append(c.Unanswered, gv) }
+	}
 	report, err := verify.Verify(ctx, objects, verify.Options{
 		Config:       o.Config,
 		Ask:          o.Ask,
@@ -53,13 +72,21 @@ func Inspect(ctx context.Context, objects []manifests.Object, o Options) (*Previ
 		Clock:        o.Clock,
 		Log:          o.Log,
 		Makers:       o.Makers,
-		Listing:      &verify.Listing{Whole: whole, Keep: needed, Each: func(l verify.Live) { c.Live = append(c.Live, l) }},
+		Listing:      listing,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("check for data loss: %w", err)
 	}
-	c.Changed, c.ClusterID = report.Changed, report.ClusterID
-	p := Judge(c, o.Rules).within(mostItems)
+	c.Changed, c.Unhealthy, c.ClusterID = report.Changed, report.Unhealthy, report.ClusterID
+	c.signs = count.signs
+	p := Judge(c, o.Rules)
+	if p.Objects, err = saved.finish(p, o.Confidential); err != nil {
+		return nil, err
+	}
+	for i, risk := range p.Risks {
+		p.Risks[i] = o.Confidential.Scrub(risk)
+	}
+	p = p.within(mostItems)
 	p.Matches = len(report.Missing)+len(report.Unhealthy) == 0 && !slices.ContainsFunc(c.Changed, c.lags)
 	return p, nil
 }

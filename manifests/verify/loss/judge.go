@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/api/keys"
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
@@ -22,33 +24,34 @@ type Rules struct {
 	Now time.Time
 	// Backups has the claims that a backup tool protects. It is nil if the deletion takes no last backup.
 	Backups map[manifests.ID]Backup
-	// DisposableData is the reason why the data of all volumes is disposable. It is empty if
-	// the data is not disposable.
-	DisposableData string
+	// DisposableObjects excuses the loss of objects and fields, and DisposableVolumes that of the data in the cluster.
+	DisposableObjects, DisposableVolumes bool
 	// Kept are the Secrets that the next cluster gets.
 	Kept []manifests.ID
 	// MayBeNewer is true if the cluster may have later commits than the manifests. What Flux or Argo CD has
 	// applied besides them was then not removed from the repository, and can be the only copy.
 	MayBeNewer bool
-	// Simulated is true if the cluster runs no containers, so that no data was written.
-	Simulated bool
-	// Undrained is true if the cluster is deleted without a drain, so that external resources
-	// are kept. OnlyWaived is true if a drain deletes external data only if a waiver names it.
-	Undrained, OnlyWaived bool
-	Waivers               []Waiver
+	// Undrained is true if the cluster is deleted without a drain, so that external resources are kept.
+	Undrained bool
+	Waivers   []Waiver
 }
 
 // Contents is the content of a cluster.
 type Contents struct {
 	Live      []verify.Live
 	Changed   []verify.Finding
+	Unhealthy []verify.Finding
 	ClusterID string
+	// Unanswered are the aggregated APIs whose objects could not be read.
+	Unanswered []schema.GroupVersion
 	// Managers are the field managers that apply the objects of the repository.
 	Managers []string
 	// Manifests are these objects.
 	Manifests []manifests.Object
 	// Makers is as in verify.Options.
 	Makers map[manifests.ID]manifests.Maker
+
+	signs []sign
 }
 
 // judge is the state of one evaluation.
@@ -84,7 +87,7 @@ func Judge(c Contents, rules Rules) *Preview {
 			j.add(item)
 		}
 	}
-	for _, item := range slices.Concat(j.volumes(), j.hostPaths(), j.externalResources()) {
+	for _, item := range slices.Concat(j.volumes(), j.hostPaths(), j.externalResources(), j.unanswered(), j.nodeLabels()) {
 		j.add(item)
 	}
 	return j.finish()
@@ -117,8 +120,9 @@ func (j *judge) finish() *Preview {
 	})
 	slices.SortStableFunc(p.Lost, compare)
 	slices.SortStableFunc(p.Volumes, compare)
-	p.Total, p.Prunes = len(p.Counting()), j.prunes()
+	p.Total, p.Prunes, p.Census = len(p.Counting()), j.prunes(), j.census()
 	p.Notes = append(p.Notes, j.expired()...)
+	p.Risks, p.Partial = append(p.Risks, j.unhealthy()...), len(j.Unanswered) > 0
 	return p
 }
 

@@ -126,6 +126,16 @@ type Preview struct {
 	LeftOut int `json:"leftOut,omitempty"`
 	// Total is the number of lost items that count, including omitted ones.
 	Total int `json:"total"`
+	// Snapshot is the name of the snapshot that has the objects of the cluster; empty if none was stored.
+	Snapshot string `json:"snapshot,omitempty"`
+	// Objects are those for the snapshot, until it is stored. Only Options.Save sets them.
+	Objects []Saved `json:"-"`
+	// Census is what runs in the cluster.
+	Census Census `json:"-"`
+	// Partial is true if an aggregated API did not answer. Lost then has its APIService.
+	Partial bool `json:"-"`
+	// Risks describe what works now, or does not, and may be different in the next cluster.
+	Risks []string `json:"risks,omitempty"`
 	// Prunes describes the data that is at risk if the cluster stays, and Flux or Argo CD applies the manifests to it.
 	Prunes []string `json:"-"`
 	// Matches is true if the cluster has applied all manifests, and they are healthy. It may have more.
@@ -134,6 +144,25 @@ type Preview struct {
 
 // Clean reports whether all losses are waived.
 func (p *Preview) Clean() bool { return p.Total == 0 }
+
+// Count returns the number of lost items, including excused and omitted ones.
+func (p *Preview) Count() (n int) {
+	for _, g := range p.Groups {
+		if g.Class == Lost {
+			n += g.Count
+		}
+	}
+	return max(n, p.Total)
+}
+
+// lostObjects returns the objects that are lost, or that lose fields.
+func (p *Preview) lostObjects() map[manifests.ID]bool {
+	lost := map[manifests.ID]bool{}
+	for _, item := range p.Lost {
+		lost[item.ID] = lost[item.ID] || item.What != Data
+	}
+	return lost
+}
 
 // Counting returns the lost items that are not excused.
 func (p *Preview) Counting() []Item {

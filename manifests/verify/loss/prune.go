@@ -74,7 +74,7 @@ func (j *judge) holdsData(l *verify.Live) bool {
 	}
 	if l.ID.GroupKind().String() == "PersistentVolumeClaim" {
 		_, _, harmless := j.harmless(volume{claim: l}, l)
-		return !harmless && nested.String(l.Object.Object, "status", "phase") == "Bound"
+		return !harmless && !j.DisposableVolumes && nested.String(l.Object.Object, "status", "phase") == "Bound"
 	}
 	kind := holdsOutside(l.ID.GroupKind(), l.Categories)
 	class, _ := j.orDisposable(l, "")

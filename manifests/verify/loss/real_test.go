@@ -74,7 +74,7 @@ func patch(t *testing.T, gvr schema.GroupVersionResource, name, manager, body st
 func inspected(t *testing.T, objects []manifests.Object, simulated bool) *loss.Preview {
 	t.Helper()
 	started := time.Now()
-	p, err := loss.Inspect(t.Context(), objects, loss.Options{Config: plane.Config, Rules: loss.Rules{Now: time.Now(), Simulated: simulated}})
+	p, err := loss.Inspect(t.Context(), objects, loss.Options{Config: plane.Config, Simulated: simulated, Save: true, Rules: loss.Rules{Now: time.Now()}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -205,8 +205,8 @@ func TestRealCluster(t *testing.T) {
 			t.Errorf("%s: written by %+v", i.ID, i.By)
 		}
 	}
-	if p := inspected(t, objects, true); slices.Contains(lostOf(p), "Data PersistentVolumeClaim real/data") {
-		t.Error("data is lost where no container runs")
+	if p := inspected(t, objects, true); !slices.Contains(lostOf(p), "Data PersistentVolumeClaim real/data") {
+		t.Error("a simulated cluster hides that its volume would stop a real teardown")
 	}
 	adopted := adoptedFrom(t, p)
 	after := lostOf(inspected(t, append(slices.Clone(objects), adopted...), false))
@@ -225,27 +225,26 @@ func TestRealCluster(t *testing.T) {
 	}
 }
 
-// adoptedFrom returns the lost objects as a user would commit them.
-func adoptedFrom(t *testing.T, p *loss.Preview) []manifests.Object {
+// adoptedFrom returns the lost objects as the snapshot has them, which a user can commit.
+func adoptedFrom(t *testing.T, p *loss.Preview) (out []manifests.Object) {
 	t.Helper()
-	resources := map[string]schema.GroupVersionResource{
-		"ConfigMap": core("configmaps"), "Secret": core("secrets"), "Namespace": core("namespaces"), "Service": core("services"),
-		"ClusterRole": roles, "Deployment": deployments, "Job": jobs, "PersistentVolumeClaim": core("persistentvolumeclaims"), "PersistentVolume": core("persistentvolumes"),
-	}
-	var out []manifests.Object
-	for _, i := range p.Counting() {
-		if i.What != loss.Object {
+	for _, saved := range p.Objects {
+		text := string(saved.Content)
+		if kind := saved.ID.Kind; kind == "Event" || kind == "Lease" || kind == "ReplicaSet" || kind == "Pod" {
+			t.Errorf("the snapshot has %s", saved.ID)
+		}
+		if !slices.Contains(lostOf(p), "Object "+saved.ID.String()) {
 			continue
 		}
-		live, err := client(t).Resource(resources[i.ID.Kind]).Namespace(i.ID.Namespace).Get(t.Context(), i.ID.Name, metav1.GetOptions{})
-		if err != nil {
-			t.Fatal(err)
+		for _, field := range []string{`"uid"`, "controller-uid", "resourceVersion", "managedFields", `"status"`, "clusterIP", "last-applied"} {
+			if strings.Contains(text, field) {
+				t.Errorf("%s has %s, which belongs to its cluster: %s", saved.ID, field, text)
+			}
 		}
-		delete(live.Object, "status")
-		for _, field := range []string{"managedFields", "uid", "resourceVersion", "generation", "creationTimestamp"} {
-			unstructured.RemoveNestedField(live.Object, "metadata", field)
+		if !saved.NotInGit || saved.Public == saved.IsSecret() {
+			t.Errorf("%s: not in Git %t, public %t", saved.ID, saved.NotInGit, saved.Public)
 		}
-		out = append(out, testenv.Object(live.Object))
+		out = append(out, testenv.Object(object(t, text).Object))
 	}
 	return out
 }

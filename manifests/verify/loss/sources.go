@@ -7,26 +7,32 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // wholeKinds are read with all their fields: volumes, Services that may serve them,
-// ServiceAccounts without managedFields, and HelmReleases for their release. Workloads that may store data on nodes and custom
-// resources that represent external data are also read completely.
+// ServiceAccounts without managedFields, HelmReleases for their release, and ReplicaSets for their images. Workloads that may
+// store data on nodes and custom resources that represent external data are also read completely.
 var wholeKinds = map[string]bool{
 	"ServiceAccount": true, "Service": true, "PersistentVolume": true, "PersistentVolumeClaim": true, helmRelease: true,
+	replicaSet: true,
 }
 
 func whole(gk schema.GroupKind, categories []string) bool {
-	return wholeKinds[gk.String()] || kinds.Of(gk).DataOnNodes || holdsOutside(gk, categories) != nil
+	return wholeKinds[gk.String()] || kinds.Of(gk).DataOnNodes || holdsOutside(gk, categories) != nil || counted(gk)
 }
 
 // needed reports whether all fields of an object are needed. For workloads, this is only the
 // case if they store data on nodes.
 func needed(o *unstructured.Unstructured) bool {
-	if !kinds.Of(o.GroupVersionKind().GroupKind()).DataOnNodes {
-		return true
+	gk := o.GroupVersionKind().GroupKind()
+	if gk.String() == replicaSet {
+		return nested.Int(o.Object, 0, "status", "readyReplicas") > 0
+	}
+	if !kinds.Of(gk).DataOnNodes {
+		return gk.String() != endpointSlice && gk.Kind != "DaemonSet" // these are only counted
 	}
 	paths, _ := directories(o)
 	return len(paths) > 0

@@ -38,6 +38,9 @@ func (p *Preview) WriteText(b *bytes.Buffer) {
 			fmt.Fprintf(b, "%-8s  %d: %s, for example %s\n", className, g.Count, g.Reason, g.Example)
 		}
 	}
+	for _, risk := range p.Risks {
+		b.WriteString("warning: " + risk + "\n")
+	}
 	for _, note := range p.Notes {
 		b.WriteString("note: " + note + "\n")
 	}

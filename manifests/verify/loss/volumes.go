@@ -120,12 +120,6 @@ func retained(v volume) (Class, string) {
 
 // harmless returns the class and reason if the data is not needed.
 func (j *judge) harmless(v volume, subject *verify.Live) (Class, string, bool) {
-	if j.Simulated {
-		return Kubernetes, "no containers run on this simulated cluster, so there is no data", true
-	}
-	if j.DisposableData != "" {
-		return Disposable, "the plan declares the data of volumes disposable: " + bounded(j.DisposableData), true
-	}
 	if class, reason := j.orDisposable(subject, ""); class == Disposable {
 		return class, reason, true
 	}

@@ -68,6 +68,7 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 		Now:          r.Clock.Now(),
 		ClocksDiffer: serverclock.Difference(r.Clock),
 		Demand:       r.Demand,
+		HasStore:     r.History.Points != nil,
 	}
 	if err := r.Reader.Get(ctx, key, o.Run); err != nil {
 		return o, fmt.Errorf("read run %s: %w", key, err)
@@ -94,7 +95,6 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 	} else if teardown.ResumesOwners(o.Run) || hub.Reattach(o) != nil {
 		err = r.handBackBlockers(ctx, &o)
 	}
-	o.HasStore = r.History.Points != nil
 	if err == nil && o.HasStore {
 		var another bool
 		another, err = r.drillsForAnother(ctx, o.Run)

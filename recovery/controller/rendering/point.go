@@ -87,18 +87,27 @@ func (r *Renderer) setting(ctx context.Context, scope recovery.Scope, m *Result)
 
 // StoreVerified stores the manifests that a run has verified as a recovery point, and returns its name.
 func (r *Renderer) StoreVerified(ctx context.Context, pool *work.Pool, run *v1beta1.RecoveryRun) (string, error) {
-	m, err := Unpacked(pool, run.UID)
-	if err != nil { // another process verified the cluster
-		if m, err = r.Render(ctx, recovery.ScopeOf(run), run.Status.Pinned.Commit); err != nil {
-			return "", fmt.Errorf("render commit %.12s again: %w", run.Status.Pinned.Commit, err)
-		}
-	}
-	if m.Differs(run) {
-		return "", errors.New("since Refloat restarted, the commit no longer renders to what was verified; run a drill")
+	m, err := r.Verified(ctx, pool, run)
+	if err != nil {
+		return "", err
 	}
 	p, err := r.Point(ctx, recovery.ScopeOf(run), m, run.Status.RecoveredAt.Time)
 	if err != nil {
 		return "", err
 	}
 	return r.AddVerified(ctx, run, p)
+}
+
+// Verified returns the manifests that a run has verified.
+func (r *Renderer) Verified(ctx context.Context, pool *work.Pool, run *v1beta1.RecoveryRun) (*Result, error) {
+	m, err := Unpacked(pool, run.UID)
+	if err != nil { // another process verified the cluster
+		if m, err = r.Render(ctx, recovery.ScopeOf(run), run.Status.Pinned.Commit); err != nil {
+			return nil, fmt.Errorf("render commit %.12s again: %w", run.Status.Pinned.Commit, err)
+		}
+	}
+	if m.Differs(run) {
+		return nil, errors.New("since Refloat restarted, the commit no longer renders to what was verified; run a drill")
+	}
+	return m, nil
 }

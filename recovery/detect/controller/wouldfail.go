@@ -58,7 +58,8 @@ func whyNotAutomatic(policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan)
 	}
 	teardown := plan.Spec.Teardown
 	rebuilds := policy.Spec.StandbyRef == nil
-	allowsUnknownLoss := teardown.Loss.Policy == v1beta1.LossWarn || teardown.Loss.Unreachable == v1beta1.UnreachableAllowRebuild
+	allowsUnknownLoss := teardown.Disposable == v1beta1.DisposableObjectsAndVolumes ||
+		teardown.Loss.Unreachable == v1beta1.UnreachableAllowRebuild
 	switch {
 	case deletes(policy, plan) && teardown.Policy == v1beta1.TeardownNeedsApproval:
 		return fmt.Sprintf("RecoveryPlan %s requires approval to delete its cluster (spec.teardown.policy)", plan.Name)

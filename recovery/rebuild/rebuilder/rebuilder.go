@@ -4,6 +4,7 @@ package rebuilder
 
 import (
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/rebuild"
 )
@@ -11,6 +12,7 @@ import (
 // Rebuilder creates the clusters of runs, and fills and verifies them.
 type Rebuilder struct {
 	*action.Env
+	Checker *check.Checker
 }
 
 // Table returns all that a run does for its new cluster, in order.
@@ -24,8 +26,9 @@ func (r *Rebuilder) Table() action.Table {
 			recovery.MarkApplied:           action.Plain(r.markApplied),
 		},
 		Jobs: map[recovery.Job]action.Job{
-			rebuild.JobApply:  {Run: r.apply, Record: action.Plain(r.recordWaves), Copies: action.CopiesHeld},
-			rebuild.JobVerify: {Run: r.verify, Record: action.Plain(r.recordVerification), Copies: action.CopiesCompared},
+			rebuild.JobApply:    {Run: r.apply, Record: action.Plain(r.recordWaves), Copies: action.CopiesHeld},
+			rebuild.JobVerify:   {Run: r.verify, Record: action.Plain(r.recordVerification), Copies: action.CopiesCompared},
+			rebuild.JobAsBefore: {Run: r.compareWithOld, Record: action.Plain(r.recordRecount), Copies: action.CopiesCompared},
 		},
 	}
 }

@@ -245,7 +245,10 @@ func lossOf(p *loss.Preview) *lossView {
 	if p == nil {
 		return nil
 	}
-	out := &lossView{Sum: fmt.Sprintf("%d objects, fields or volumes may be lost.", p.Total)}
+	out := &lossView{Sum: fmt.Sprintf("%d objects, fields or volumes may be lost.", p.Count())}
+	if p.Snapshot != "" {
+		out.Sum += " The objects are in snapshot " + p.Snapshot + "."
+	}
 	all := append(slices.Clone(p.Lost), p.Volumes...)
 	out.Rows = all[:min(maxFindings, len(all))]
 	if left := len(all) - len(out.Rows) + p.LeftOut; left > 0 {

@@ -122,11 +122,10 @@ func (by adviser) succeeded(run *v1beta1.RecoveryRun, a Answer) Answer {
 		}
 		a.Do = append(a.Do, what+by.refloat("report", run.Name))
 	}
-	if note := recovery.PointNote(run); note != "" {
-		a.Cause += "; " + note
-	}
-	if note := recovery.SuspensionNote(recovery.ScopeOf(run)); note != "" {
-		a.Cause += "; " + note
+	for _, note := range []string{recovery.NotAsBefore(run), recovery.PointNote(run), recovery.SuspensionNote(recovery.ScopeOf(run))} {
+		if note != "" {
+			a.Cause += "; " + note
+		}
 	}
 	return a
 }

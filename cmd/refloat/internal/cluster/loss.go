@@ -12,24 +12,33 @@ import (
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery/check"
-	"github.com/refloat-dev/refloat/recovery/teardown"
-
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // NewLossCommand returns refloat loss.
 func NewLossCommand(env cli.Env) *cobra.Command {
 	var output cli.Format
+	var snapshots snapshotOptions
 	cmd := &cobra.Command{
 		Use:   "loss PLAN",
 		Short: "List live objects and data that are not in Git",
 		Long: `List what a rebuild would not restore: objects that are not in Git, manual changes, and the data
 of volumes, each with who wrote it last. Refloat checks the same before it deletes a cluster.
 
+It then stores a snapshot of the cluster's objects. --snapshot prints those that Git lacked, and with
+-o yaml they can be committed or applied. Secrets and other objects with credentials need the right
+to read the Secrets of the plan's namespace, or the key of the store.
+
 Exit codes: 0 nothing would be lost, or all of it is waived; 1 something would be lost;
 2 wrong usage; 3 unknown.`,
-		Args: cli.OneArg("the name of a plan. List plans: refloat get plans"),
+		Example: "  refloat loss dev\n  refloat loss dev --snapshot last -o yaml >scratch.yaml",
+		Args:    cli.OneArg("the name of a plan. List plans: refloat get plans"),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if snapshots.list || snapshots.query != (point.SnapshotQuery{}) {
+				return cli.OrUnknown(snapshots.show(cmd.Context(), env, args[0], output))
+			}
 			c, namespace, err := env.Connect()
 			if err == nil {
 				err = showLoss(cmd.Context(), env, c, namespace, args[0], output)
@@ -38,6 +47,7 @@ Exit codes: 0 nothing would be lost, or all of it is waived; 1 something would b
 		},
 	}
 	output.AddFlag(cmd.Flags())
+	snapshots.addFlags(cmd)
 	return cmd
 }
 

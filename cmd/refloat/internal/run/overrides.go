@@ -13,13 +13,15 @@ import (
 
 // addOverrides adds the flag that ignores protections of a cluster.
 func (o *runOptions) addOverrides(flags *pflag.FlagSet) {
-	known := map[string]v1beta1.Override{"holds": v1beta1.OverrideHolds, "unrecoverable": v1beta1.OverrideUnrecoverable}
-	const usage = "`protections` to ignore: holds, or unrecoverable to delete a cluster that cannot be rebuilt (requires --reason)"
+	known := map[string]v1beta1.Override{
+		"holds": v1beta1.OverrideHolds, "unrecoverable": v1beta1.OverrideUnrecoverable, "loss": v1beta1.OverrideLoss,
+	}
+	const usage = "`protections` to ignore: holds, loss, or unrecoverable to delete a cluster that cannot be rebuilt (requires --reason)"
 	flags.Func("override", usage, func(list string) error {
 		for name := range strings.SplitSeq(list, ",") {
 			override, ok := known[name]
 			if !ok {
-				return errors.New("use holds, unrecoverable, or both with a comma")
+				return errors.New("use holds, loss or unrecoverable, or several with commas")
 			}
 			o.overrides = append(o.overrides, override)
 		}

@@ -56,6 +56,9 @@ func (v *runView) show(run *v1beta1.RecoveryRun) bool {
 			if d := run.Status.Data; d != nil {
 				v.line("  data: " + string(report.Printable([]byte(d.Summary))))
 			}
+			if missing := recovery.NotAsBefore(run); missing != "" {
+				v.line("  warning: " + string(report.Printable([]byte(missing))))
+			}
 			v.line(progress.Outcome(run))
 		}
 	case v.smart:

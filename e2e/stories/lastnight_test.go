@@ -1,0 +1,100 @@
+//go:build e2e
+
+package stories
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/kubernetes"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
+)
+
+// onFastDisks is healthy without a node for its DaemonSet, which then has no pods.
+const onFastDisks = `apiVersion: v1
+kind: Namespace
+metadata: {name: shop}
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: cache, namespace: shop}
+spec:
+  selector: {matchLabels: {app: cache}}
+  template:
+    metadata: {labels: {app: cache}}
+    spec:
+      nodeSelector: {example.com/disk: ssd}
+      containers: [{name: main, image: images.example.com/cache:1.0}]
+`
+
+// TestLastNight changes a development cluster by day, and finds the changes again in the morning.
+func TestLastNight(t *testing.T) {
+	parallel(t)
+	s := newStory(t, "scratch", map[string]string{"state/a.yaml": onFastDisks}, "")
+	s.stepWithoutDeletion(t, "the check tells what stops the night", func(t *testing.T, s *story) {
+		workByDay(t, s)
+		box.run(t, "check", s.name, "--now").says(t, 0, "ConfigMap shop/debug-flags", "that stops a teardown", "example.com/disk (DaemonSet.apps shop/cache)")
+		s.tryTeardown(t).says(t, 1, "2 objects, 1 changed object would be lost")
+	})
+	s.step(t, "a disposable cluster goes down", func(t *testing.T, s *story) {
+		patchSpec(t, s.name, `{"teardown":{"disposable":"Objects"}}`)
+		s.teardown(t)
+		box.run(t, "loss", s.name, "--snapshots").says(t, 0, s.name+"-teardown")
+	})
+	s.step(t, "the morning says what no longer runs", func(t *testing.T, s *story) {
+		box.run(t, "rebuild", s.name, "--confirm", s.name).says(t, 0, "no commit explains it: the pods of DaemonSet.apps shop/cache")
+	})
+	s.step(t, "the scratch objects come back", scratchComesBack)
+}
+
+// workByDay creates objects and labels a node, as a developer does.
+func workByDay(t *testing.T, s *story) {
+	kube, byHand := kubernetes.NewForConfigOrDie(workload(t, s.name)), metav1.CreateOptions{FieldManager: "kubectl-create"}
+	flags := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "debug-flags"}, Data: map[string]string{"x": "1"}}
+	_, err := kube.CoreV1().ConfigMaps("shop").Create(t.Context(), flags, byHand)
+	check(t, err)
+	key := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "payment"}, StringData: map[string]string{"key": secretCanary}}
+	_, err = kube.CoreV1().Secrets("shop").Create(t.Context(), key, byHand)
+	check(t, err)
+	nodes, err := kube.CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
+	check(t, err)
+	_, err = kube.CoreV1().Nodes().Patch(t.Context(), nodes.Items[0].Name, types.MergePatchType,
+		[]byte(`{"metadata":{"labels":{"example.com/disk":"ssd"}}}`), metav1.PatchOptions{FieldManager: "kubectl-label"})
+	check(t, err)
+	eventually(t, "a pod of the DaemonSet", func(ctx context.Context) (bool, error) {
+		cache, err := kube.AppsV1().DaemonSets("shop").Get(ctx, "cache", metav1.GetOptions{})
+		return err == nil && cache.Status.NumberReady == 1, err
+	})
+}
+
+func scratchComesBack(t *testing.T, s *story) {
+	printed := box.must(t, "loss", s.name, "--snapshot", "last", "-o", "yaml").stdout
+	if strings.Contains(printed, "resourceVersion") || strings.Contains(printed, "DaemonSet") {
+		t.Errorf("the output has more than a user would commit:\n%s", printed)
+	}
+	var list struct{ Items []*unstructured.Unstructured }
+	check(t, yaml.Unmarshal([]byte(printed), &list))
+	var scratch []*unstructured.Unstructured
+	for _, o := range list.Items {
+		if o.GetKind() != "Node" {
+			scratch = append(scratch, o)
+		}
+	}
+	config := workload(t, s.name)
+	check(t, testenv.Apply(t.Context(), config, scratch))
+	kube := kubernetes.NewForConfigOrDie(config).CoreV1()
+	flags, err := kube.ConfigMaps("shop").Get(t.Context(), "debug-flags", metav1.GetOptions{})
+	check(t, err)
+	key, err := kube.Secrets("shop").Get(t.Context(), "payment", metav1.GetOptions{})
+	check(t, err)
+	if len(scratch) != 2 || flags.Data["x"] != "1" || string(key.Data["key"]) != secretCanary {
+		t.Errorf("%d objects came back, the ConfigMap with %v", len(scratch), flags.Data)
+	}
+}

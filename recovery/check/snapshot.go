@@ -1,0 +1,43 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+)
+
+// snapshotStored stores the objects that the check for losses has read (design rule 22). Without them, a run deletes
+// only a cluster that is dead or never came up.
+func snapshotStored(ctx context.Context, s *Subject) []Finding {
+	preview := s.Loss.Preview
+	if preview == nil || s.Renderer.Points == nil {
+		return nil
+	}
+	if s.neverUp || recovery.Repeats(s.run) && !s.scope().FailsOver() { // the next cluster is compared with the one before
+		preview.Census = nil
+	}
+	bounded, cancel := context.WithTimeout(ctx, s.saveLimit())
+	defer cancel()
+	name, err := s.Renderer.AddSnapshot(bounded, s.scope(), s.run.Name, preview)
+	preview.Snapshot, preview.Objects, preview.Census = name, nil, nil
+	if err == nil {
+		return nil
+	}
+	preview.Snapshot = ""
+	if _, ok := errors.AsType[access.RecordError](err); ok || ctx.Err() != nil {
+		return failure(err) // the preflight tries again
+	}
+	protected := s.scope().Intent.Graceful() && s.atStake().Protected(s.run)
+	if protected && !s.run.Spec.Ignores(v1beta1.OverrideLoss) {
+		fault := recovery.Faultf(v1beta1.ReasonUnrecoverable, "Cluster %s was not deleted, because its snapshot was not stored: %v",
+			s.Previous.Name, err)
+		return failure(fault.WithRemedy("repair the store, or delete the cluster anyway with --override loss --reason …"))
+	}
+	note := fmt.Sprintf("no snapshot has the objects of Cluster %s: %v", s.Previous.Name, err)
+	s.Notes, preview.Notes = append(s.Notes, note), append(preview.Notes, note)
+	return nil
+}

@@ -1,0 +1,197 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/store"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/recovery/point"
+)
+
+// withScratch is a cluster with an object of Git, and with two that a user has created.
+func withScratch() *loss.Preview {
+	object := func(kind, name string) loss.Saved {
+		return loss.Saved{ID: manifests.ID{Kind: kind, Namespace: "shop", Name: name}, Content: []byte("{}")}
+	}
+	scratch, key := object("ConfigMap", "scratch"), object("Secret", "key")
+	scratch.NotInGit, scratch.Public, key.NotInGit = true, true, true
+	return &loss.Preview{Objects: []loss.Saved{object("ConfigMap", "one"), scratch, key}}
+}
+
+// snapshot returns the names of the objects that a query selects, and how many it hides.
+func (w *storing) snapshot(q point.SnapshotQuery) string {
+	w.t.Helper()
+	plan := &v1beta1.RecoveryPlan{}
+	w.must(w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: "plan"}, plan))
+	s, err := w.r.Points.Snapshots(w.t.Context(), plan, q)
+	if err != nil {
+		return err.Error()
+	}
+	var names []string
+	for _, o := range s.Objects {
+		names = append(names, o.ID.Name)
+	}
+	slices.Sort(names)
+	return fmt.Sprint(names, s.Hidden)
+}
+
+func TestSnapshotBeforeEachDeletion(t *testing.T) {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild} {
+		w := newStoring(t, nil)
+		w.existing(earlier)
+		w.engine.loss = withScratch()
+		name := w.report(w.succeeds(w.start("run", operation, nil))).Loss.Snapshot
+		for q, want := range map[point.SnapshotQuery]string{
+			{Name: name}:                                "[key scratch] 0",
+			{Name: "run", All: true}:                    "[key one scratch] 0",
+			{Name: "last", OnlyPublic: true}:            "[scratch] 1",
+			{Name: "last", OnlyPublic: true, All: true}: "[scratch] 2",
+			{Name: "other"}:                             "plan plan has no snapshot other",
+		} {
+			if got := w.snapshot(q); !strings.HasPrefix(got, want) {
+				t.Errorf("after a %s, %+v selects %s, want %s", operation, q, got, want)
+			}
+		}
+	}
+}
+
+func TestSnapshotWithoutSecrets(t *testing.T) {
+	w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Snapshot = v1beta1.SnapshotWithoutSecrets })
+	w.existing(earlier)
+	w.engine.loss = withScratch()
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+	if got := w.snapshot(point.SnapshotQuery{Name: "night", All: true}); got != "[one scratch] 0" {
+		t.Errorf("the snapshot has %s", got)
+	}
+}
+
+// fullStore has no room for snapshots.
+type fullStore struct{ point.Files }
+
+func (s fullStore) Put(ctx context.Context, name string, file []byte) error {
+	if strings.HasPrefix(name, "snapshot-") {
+		return errors.New("no space left on device")
+	}
+	return s.Files.Put(ctx, name, file)
+}
+
+func (w *storing) fillStore() {
+	key, err := point.ReadKey(w.key)
+	w.must(err)
+	files, err := store.Open(w.dir)
+	w.must(err)
+	configure := w.configure
+	w.configure = func(o *Options) {
+		configure(o)
+		o.Points = point.New(fullStore{files}, key)
+	}
+	w.replace()
+}
+
+func TestNoDeletionWithoutASnapshot(t *testing.T) {
+	w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Disposable = v1beta1.DisposableObjectsAndVolumes })
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.fillStore()
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild} {
+		run := w.start("refused-"+strings.ToLower(string(operation)), operation, nil)
+		w.failsWith(run, v1beta1.ReasonUnrecoverable, "its snapshot was not stored", "no space left")
+	}
+	if len(w.deletes) > 0 {
+		t.Fatal("the cluster was deleted")
+	}
+	override := func(s *v1beta1.RecoveryRunSpec) { s.Overrides = []v1beta1.Override{v1beta1.OverrideLoss} }
+	lost := w.report(w.succeeds(w.start("anyway", v1beta1.OperationTeardown, override))).Loss
+	if lost.Snapshot != "" || !strings.Contains(fmt.Sprint(lost.Notes), "no snapshot has the objects of Cluster dev") {
+		t.Errorf("the report does not say that there is no snapshot: %+v", lost)
+	}
+}
+
+func TestDeadClusterIsReplacedWithoutASnapshot(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.fillStore()
+	w.store.Workload(w.uid("dev")).Stop()
+	run := w.succeeds(w.start("again", v1beta1.OperationRebuild, asDead))
+	w.wantAsBefore(run, metav1.ConditionUnknown, "there is no snapshot")
+}
+
+func (w *world) wantAsBefore(run *v1beta1.RecoveryRun, status metav1.ConditionStatus, says string) {
+	w.t.Helper()
+	c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionRunsAsBefore)
+	if c == nil || c.Status != status || !strings.HasSuffix(c.Message, says) && !strings.HasPrefix(c.Message, says) {
+		w.t.Errorf("run %s: %+v, want %s with %q", run.Name, c, status, says)
+	}
+	if got := w.report(run).AsBefore; got == nil || got.Status != status {
+		w.t.Errorf("the report of run %s has %+v", run.Name, got)
+	}
+}
+
+// running returns a cluster in which one thing runs, because of the ConfigMap that newStoring commits.
+func running() *loss.Preview {
+	one := manifests.ID{Kind: "ConfigMap", Namespace: "default", Name: "one"}
+	return &loss.Preview{Census: loss.Census{"the pods of DaemonSet.apps shop/agent": {Sources: []manifests.ID{one}}}}
+}
+
+func TestMorningIsComparedWithTheEvening(t *testing.T) {
+	const lacks = "no commit explains it: the pods of DaemonSet.apps shop/agent"
+	replace := func(w *storing) {
+		w.repo.Commit(map[string]string{"state/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: two, namespace: default}\n"})
+	}
+	for name, test := range map[string]struct {
+		night  func(*storing)
+		status metav1.ConditionStatus
+		says   string
+	}{
+		"it runs again":           {func(w *storing) { w.engine.loss = running() }, metav1.ConditionTrue, "all that runs in snapshot"},
+		"it is gone":              {func(*storing) {}, metav1.ConditionFalse, lacks},
+		"a commit has removed it": {replace, metav1.ConditionTrue, "all that runs in snapshot"},
+		"the cluster is not read": {func(w *storing) { w.engine.lossErr = errors.New("too many requests") }, metav1.ConditionUnknown, "too many requests"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newStoring(t, nil)
+			w.wantAsBefore(w.succeeds(w.start("first", v1beta1.OperationRebuild, nil)), metav1.ConditionUnknown, "there is no snapshot")
+			w.engine.loss = running()
+			w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+			w.engine.loss = nil
+			test.night(w)
+			w.wantAsBefore(w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil)), test.status, test.says)
+		})
+	}
+}
+
+// TestHalfBuiltClusterIsNoMeasure checks that the run after a failed one compares with the cluster that last came up.
+func TestHalfBuiltClusterIsNoMeasure(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.engine.loss = running()
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+	w.engine.loss = &loss.Preview{Census: loss.Census{}}
+	w.pushCrash()
+	w.failsWith(w.start("morning", v1beta1.OperationRebuild, nil), v1beta1.ReasonNotApplied)
+	w.engine.applyErr = nil
+	w.wantAsBefore(w.succeeds(w.start("again", v1beta1.OperationRebuild, nil)), metav1.ConditionFalse, "DaemonSet.apps shop/agent")
+}
+
+func TestDrillIsComparedWithTheLivingCluster(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	looks := w.engine.looks
+	w.engine.onLook = func() { // the drill reads the living cluster first
+		if w.engine.loss = nil; w.engine.looks == looks {
+			w.engine.loss = running()
+		}
+	}
+	run := w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
+	w.wantAsBefore(run, metav1.ConditionFalse, "Cluster dev has what this cluster lacks")
+}
