@@ -110,9 +110,9 @@ func commandGroups(env cli.Env) []commandGroup {
 		}},
 		{"Check and manage clusters", []*cobra.Command{
 			cluster.NewKubeconfigCommand(env), cluster.NewCheckCommand(env), cluster.NewVerifyCommand(env), cluster.NewLossCommand(env),
-			cli.Noun("cluster", "Import, restore, hold, promote, register or release a cluster",
+			cli.Noun("cluster", "Import, restore, hold, promote, register, release or forget a cluster",
 				cluster.NewImportCommand(env), cluster.NewHoldCommand(env), cluster.NewPromoteCommand(env), cluster.NewRegisterCommand(env),
-				cluster.NewReleaseCommand(env), cluster.NewRestorePlanCommand(env)),
+				cluster.NewReleaseCommand(env), cluster.NewRestorePlanCommand(env), cluster.NewForgetCommand(env)),
 		}},
 		{"Run Refloat", []*cobra.Command{management.NewCommand(env), sandbox.NewCommand(env), newVersionCommand(env)}},
 	}

@@ -161,6 +161,7 @@ func list() []line {
 		{name: "Approvals", do: approvalsCount, in: plans},
 		{name: checkSources, do: onlyCached, in: plans, needs: rendered},
 		{name: schedules.Check, do: underSchedules, in: plans, needs: rendered},
+		{name: teardown.CheckLoss, do: roomForSnapshot, in: plans},
 		{name: teardown.CheckLoss, do: asItRuns, in: plans, needs: rendered | management, limit: lossTimeout},
 		{name: checkOldCluster, do: namesOfOthers, in: plans, needs: rendered},
 		{name: "RecoveryTime", do: recoveredInTime, in: plans},

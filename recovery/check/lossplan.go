@@ -9,7 +9,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
@@ -52,7 +51,7 @@ func (c *Checker) Census(ctx context.Context, side recovery.Side) (loss.Census, 
 // asItRuns warns about the living cluster: what would stop its teardown, and what the next cluster may not get right. It
 // reads every object, so it only does so before a night, and for a user who asks.
 func asItRuns(ctx context.Context, s *Subject) (found []Finding) {
-	if s.present == nil || !s.nightIsNear && !verdict.Requested(s.plan) {
+	if s.present == nil || !s.thorough() {
 		return nil
 	}
 	living, err := s.lossOfPlan(ctx, s.plan, s.Manifests)

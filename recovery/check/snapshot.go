@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
@@ -41,3 +43,21 @@ func snapshotStored(ctx context.Context, s *Subject) []Finding {
 	s.Notes, preview.Notes = append(s.Notes, note), append(preview.Notes, note)
 	return nil
 }
+
+// roomForSnapshot warns if the store takes no writes. A bucket may keep each of them, so routine checks try only one a day.
+func roomForSnapshot(ctx context.Context, s *Subject) []Finding {
+	if s.Renderer.Points == nil {
+		return nil
+	}
+	at := s.now
+	if !s.thorough() {
+		at = at.Truncate(24 * time.Hour)
+	}
+	if err := s.Renderer.CheckRoom(ctx, at); err != nil {
+		return warning("the store takes no snapshot: "+err.Error(), "that stops a teardown. Repair the store")
+	}
+	return nil
+}
+
+// thorough reports whether the check of a plan may be expensive, because a night is near or a user has asked for it.
+func (s *Subject) thorough() bool { return s.nightIsNear || verdict.Requested(s.plan) }

@@ -7,12 +7,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
@@ -76,17 +78,20 @@ func TestSnapshotWithoutSecrets(t *testing.T) {
 	}
 }
 
-// fullStore has no room for snapshots.
-type fullStore struct{ point.Files }
+// fullStore has no room for snapshots, or for anything.
+type fullStore struct {
+	point.Files
+	prefix string
+}
 
 func (s fullStore) Put(ctx context.Context, name string, file []byte) error {
-	if strings.HasPrefix(name, "snapshot-") {
+	if strings.HasPrefix(name, s.prefix) {
 		return errors.New("no space left on device")
 	}
 	return s.Files.Put(ctx, name, file)
 }
 
-func (w *storing) fillStore() {
+func (w *storing) fillStore(prefix string) {
 	key, err := point.ReadKey(w.key)
 	w.must(err)
 	files, err := store.Open(w.dir)
@@ -94,7 +99,7 @@ func (w *storing) fillStore() {
 	configure := w.configure
 	w.configure = func(o *Options) {
 		configure(o)
-		o.Points = point.New(fullStore{files}, key)
+		o.Points = point.New(fullStore{files, prefix}, key)
 	}
 	w.replace()
 }
@@ -102,7 +107,7 @@ func (w *storing) fillStore() {
 func TestNoDeletionWithoutASnapshot(t *testing.T) {
 	w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Disposable = v1beta1.DisposableObjectsAndVolumes })
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
-	w.fillStore()
+	w.fillStore("snapshot-")
 	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild} {
 		run := w.start("refused-"+strings.ToLower(string(operation)), operation, nil)
 		w.failsWith(run, v1beta1.ReasonUnrecoverable, "its snapshot was not stored", "no space left")
@@ -120,7 +125,7 @@ func TestNoDeletionWithoutASnapshot(t *testing.T) {
 func TestDeadClusterIsReplacedWithoutASnapshot(t *testing.T) {
 	w := newStoring(t, nil)
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
-	w.fillStore()
+	w.fillStore("snapshot-")
 	w.store.Workload(w.uid("dev")).Stop()
 	run := w.succeeds(w.start("again", v1beta1.OperationRebuild, asDead))
 	w.wantAsBefore(run, metav1.ConditionUnknown, "there is no snapshot")
@@ -194,4 +199,39 @@ func TestDrillIsComparedWithTheLivingCluster(t *testing.T) {
 	}
 	run := w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
 	w.wantAsBefore(run, metav1.ConditionFalse, "Cluster dev has what this cluster lacks")
+}
+
+func TestCheckShowsAFullStore(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	warns := func() bool {
+		return strings.Contains(fmt.Sprint(w.checked("plan").Findings), "the store takes no snapshot")
+	}
+	if warns() {
+		t.Error("the check warns about a store that has room")
+	}
+	w.fillStore("")
+	w.clock.Step(24 * time.Hour)
+	if !warns() {
+		t.Error("the check does not warn about a full store")
+	}
+}
+
+func TestForget(t *testing.T) {
+	w := keptAndDown(t)
+	points, plan := w.r.Points.Points, client.ObjectKey{Namespace: namespace, Name: "plan"}
+	refused := func(says string) {
+		t.Helper()
+		if _, err := request.Abandoned(t.Context(), w.store.Store, points, plan); !strings.Contains(fmt.Sprint(err), says) {
+			t.Fatalf("got %v, want %q", err, says)
+		}
+	}
+	refused("plan plan still exists")
+	w.must(w.store.Store.Delete(t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}}))
+	refused("kubectl delete clusterrecord dev")
+	w.deleteRecords()
+	old, err := request.Abandoned(t.Context(), w.store.Store, points, plan)
+	w.must(err)
+	w.must(point.Forget(t.Context(), points, old.ID))
+	refused("the store has no recovery point")
 }

@@ -58,7 +58,7 @@ func (l *Library) Clusters(ctx context.Context, q Query, cluster string) (found 
 	var unreadable error
 	lastName := map[ID]string{} // a cluster that has taken another name leaves its old one to others
 	for _, e := range entries {
-		lastName[e.ID] = cmp.Or(lastName[e.ID], e.cluster)
+		lastName[e.ID] = cmp.Or(lastName[e.ID], e.Cluster)
 		unreadable = cmp.Or(unreadable, e.Err)
 		known := slices.ContainsFunc(found, func(newer Entry) bool { return newer.ID == e.ID })
 		ofCluster := e.plan.Namespace == q.Plan.Namespace && lastName[e.ID] == cluster

@@ -81,13 +81,14 @@ type Entry struct {
 	// Err is why the point cannot be used. It wraps ErrUnusable.
 	Err error
 
+	// Cluster is the name at that time. With nameInGit, the ID has an earlier one.
+	Cluster string
+
 	file  fileName
 	blobs []string
 	plan  types.NamespacedName
 	// census is the blob with what ran in the cluster of a snapshot; empty if that never came up.
 	census string
-	// cluster is the name at that time. With nameInGit, the ID has an earlier one.
-	cluster string
 	// compromisedSince is that of the plan at that time. All inputs of the point are older.
 	compromisedSince time.Time
 	// remembers is true if the point has Point.Data.
@@ -151,7 +152,7 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 	e.Digest, e.ClusterDigest = m.Digest, m.ClusterDigest
 	e.Simulated, e.Promoted, e.census = m.Simulated, m.Promoted, m.Files[censusOfSnapshot]
 	e.ID, e.plan, e.Repository = m.ID, m.Plan, m.Spec.Source.URL
-	e.cluster, e.compromisedSince = m.Spec.Cluster.Name, m.CompromisedSince
+	e.Cluster, e.compromisedSince = m.Spec.Cluster.Name, m.CompromisedSince
 	e.blobs, e.Data, e.remembers = m.blobs(), m.aboutData(), m.Data != nil
 	e.decidesData = e.IsCopy() || m.Operation != "" && m.Operation != v1beta1.OperationDrill
 	l.entries.Store(e.file, *e)

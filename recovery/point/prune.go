@@ -1,6 +1,7 @@
 package point
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -138,4 +139,27 @@ func (l *Library) pruneBlobs(ctx context.Context) error {
 		}
 		return l.files.Delete(ctx, unused[i])
 	})
+}
+
+// Forget deletes the kept Secrets, CA keys, snapshots and points of a cluster. The points go last, so that a user can repeat the
+// call after an error. Prune deletes their blobs later. Reports stay.
+func Forget(ctx context.Context, l *Library, id ID) error {
+	own := id.inNames() + "-"
+	caKeys := secretsPrefix + caQuery(id).ID.inNames() + "-"
+	for _, prefix := range []string{caKeys, secretsPrefix + own, snapshotPrefix + own, pointPrefix + own} {
+		names, err := l.files.List(ctx, prefix)
+		for _, name := range names {
+			err = cmp.Or(err, l.files.Delete(ctx, name))
+		}
+		if err == nil {
+			names, err = l.files.List(ctx, prefix)
+		}
+		if err != nil {
+			return fmt.Errorf("delete from the store: %w", err)
+		}
+		if len(names) > 0 {
+			return fmt.Errorf("the store still has %s; if Object Lock protects it, try again when that has ended", l.files.Address(names[0]))
+		}
+	}
+	return nil
 }

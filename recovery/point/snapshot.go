@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -44,6 +45,13 @@ func (k Keeper) AddSnapshot(ctx context.Context, scope recovery.Scope, run strin
 		}
 	}
 	return k.Points.Add(ctx, p)
+}
+
+// CheckRoom fails if the store is full or read-only. It writes a small blob, once for each time, which Prune deletes again.
+func (k Keeper) CheckRoom(ctx context.Context, at time.Time) error {
+	content, key := []byte(stamp(at)), k.Points.key
+	signature := key.sign(forBlob, content)
+	return k.Points.write(ctx, key.blobPrefix()+signature, forBlob, signature, content)
 }
 
 // LastCensus returns what ran in the last cluster that came up, and the name of its snapshot. It returns nil if that

@@ -2,8 +2,10 @@ package point
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -92,4 +94,41 @@ func TestExpiredSnapshotTakesItsSecretsAlong(t *testing.T) {
 		}
 	}
 	wantWhole(t, l, pointOn(0))
+}
+
+// TestForgetAfterEveryFailure also checks that another cluster of the same name keeps its files.
+func TestForgetAfterEveryFailure(t *testing.T) {
+	const namesake = ID("fleet/shop/2")
+	for failAt := 0; ; failAt++ {
+		l, files := newLibrary(t)
+		for _, id := range []ID{shopID, namesake} {
+			p, snapshot := pointOn(0), snapshotOn(t, 0)
+			p.ID, snapshot.ID = id, id
+			add(t, l, p, snapshot)
+			keep(t, l, Query{ID: id}, start, "key=1")
+			keep(t, l, caQuery(id), start, "ca=1")
+		}
+		operations := 0
+		files.before = func(string, string) error {
+			if operations++; operations > failAt {
+				return errors.New("killed")
+			}
+			return nil
+		}
+		failed := Forget(t.Context(), l, shopID)
+		files.before = nil
+		left := func() int {
+			return len(slices.Concat(files.named(secretsPrefix), files.named(snapshotPrefix), files.named(pointPrefix)))
+		}
+		if found, _ := l.List(t.Context(), shopID); len(found) == 0 && left() != 4 {
+			t.Fatalf("after a failure at %d, the cluster cannot be found, but it has files", failAt)
+		}
+		must(t, Forget(t.Context(), l, shopID))
+		if found, _ := l.List(t.Context(), namesake); len(found) != 1 || left() != 4 {
+			t.Fatalf("%d files are left, want the 4 of the other cluster", left())
+		}
+		if failed == nil {
+			return
+		}
+	}
 }

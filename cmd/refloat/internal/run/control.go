@@ -72,7 +72,7 @@ it is stopped: two active clusters destroy data.`,
 		func(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun) (*v1beta1.RunApproval, error) {
 			consent := request.Consent{Reason: reason, Unfenced: unfenced, Expires: time.Now().Add(request.ApprovalLifetime)}
 			consent.Confirm = func(cluster string) error {
-				return confirmName(env, "the run deletes", run.Namespace, cluster, confirmed)
+				return ConfirmName(env, "the run deletes", run.Namespace, cluster, confirmed)
 			}
 			if recovery.AwaitedDigest(run) != "" && !unfenced {
 				env.Say("%s", strings.Join(run.Status.Consequences, "\n"))

@@ -320,11 +320,11 @@ func confirm(env cli.Env, op Operation, namespace string, s consent.Statement, g
 	if given == "" {
 		env.Say("%s", strings.Join(s.Lines(), "\n"))
 	}
-	return confirmName(env, op.use+" "+cmp.Or(op.does, "deletes"), namespace, s.Cluster, given)
+	return ConfirmName(env, op.use+" "+cmp.Or(op.does, "deletes"), namespace, s.Cluster, given)
 }
 
-// confirmName asks for the name of a cluster, to prevent that the wrong one is deleted. does is for example "teardown deletes".
-func confirmName(env cli.Env, does, namespace, cluster, given string) error {
+// ConfirmName asks for the name of a cluster, to prevent that the wrong one is deleted. does is for example "teardown deletes".
+func ConfirmName(env cli.Env, does, namespace, cluster, given string) error {
 	if given == cluster {
 		return nil
 	}
