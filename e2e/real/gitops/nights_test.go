@@ -3,6 +3,7 @@
 package gitops
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -69,6 +71,27 @@ func TestNightWithoutGit(t *testing.T) {
 	})
 }
 
+// TestNightsWithScratchObjects creates an object by hand on each of NIGHTS days. The nights pass, and the first
+// object can still be printed.
+func TestNightsWithScratchObjects(t *testing.T) {
+	forEachTool(t, func(t *testing.T, b *bed) {
+		b.commitParts("shop", b.tool.name, "disks")
+		b.writePlan("  teardown: {disposable: Objects}\n")
+		c, first := b.rebuild(), ""
+		for day := 1; day <= number(t, "NIGHTS", 2); day++ {
+			c.followDay(day)
+			scratch := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("scratch-", day)}}
+			_, err := c.kube.CoreV1().ConfigMaps("shop").Create(t.Context(), scratch, metav1.CreateOptions{FieldManager: "kubectl-create"})
+			must(t, err)
+			first = cmp.Or(first, b.scheduled(v1beta1.OperationTeardown).Name)
+			c = b.morning()
+		}
+		if printed := b.Must("loss", plan, "--snapshot", first).Stdout; printed != "ConfigMap shop/scratch-1\n" {
+			t.Errorf("on the first day, Git lacked:\n%s", printed)
+		}
+	})
+}
+
 // followDay commits a new release of the shop, and waits until the tool has deployed it. Then nothing may be lost or differ.
 func (c *cluster) followDay(day int) {
 	c.t.Helper()
@@ -91,8 +114,12 @@ func (b *bed) evening() {
 // morning lets the schedule rebuild the cluster from the last commit, and checks the hand-over.
 func (b *bed) morning() *cluster {
 	b.t.Helper()
-	if run := b.scheduled(v1beta1.OperationRebuild); run.Status.Pinned.Commit != b.head {
+	run := b.scheduled(v1beta1.OperationRebuild)
+	if run.Status.Pinned.Commit != b.head {
 		b.t.Fatalf("run %s has the commit %s, not %s", run.Name, run.Status.Pinned.Commit, b.head)
+	}
+	if same := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionRunsAsBefore); same == nil || same.Status != metav1.ConditionTrue {
+		b.t.Errorf("run %s has compared the cluster with that of the evening: %+v", run.Name, same)
 	}
 	c := b.cluster(plan)
 	c.assertInstalledOnce()
