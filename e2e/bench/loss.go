@@ -51,7 +51,7 @@ func benchLoss(ctx context.Context, out io.Writer, s settings) (err error) {
 	var seconds []float64
 	for range max(s.rounds, 1) {
 		started := time.Now()
-		preview, err := loss.Inspect(ctx, known, loss.Options{Config: p.Config, Rules: loss.Rules{Now: time.Now(), Simulated: true}})
+		preview, err := loss.Inspect(ctx, known, loss.Options{Config: p.Config, Simulated: true, Rules: loss.Rules{Now: time.Now()}})
 		if err != nil {
 			return err
 		}

@@ -34,7 +34,7 @@ func main() {
 	flag.StringVar(&s.olderBuild, "older-build", "", "a refloat command to compare with, instead of building the older commit")
 	flag.StringVar(&s.olderSource, "older-source", "", "the checkout of that command, for its kinds")
 	flag.StringVar(&s.only, "only", "",
-		"measure only apply, loss, history, atonce, preflight, points, try, page, overlays, rebuilds, starved, nights or shards")
+		"measure only apply, loss, history, atonce, preflight, points, snapshots, try, page, overlays, rebuilds, starved, nights or shards")
 	s.scale.add()
 	flag.StringVar(&s.cases, "cases", "", "directory with the folder kube-prometheus, for the preflight, the recovery points and refloat try")
 	flag.Parse()
@@ -60,6 +60,7 @@ func run(ctx context.Context, out io.Writer, s settings) error {
 		{"atonce", benchAtOnce},
 		{"preflight", benchPreflight},
 		{"points", benchPoints},
+		{"snapshots", benchSnapshots},
 		{"try", benchTry},
 		{"page", benchPage},
 		{"overlays", benchOverlays},
