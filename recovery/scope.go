@@ -46,6 +46,8 @@ type Scope struct {
 	RunUID types.UID
 	// Checked is true after the preflight, and Deleting once the deletion of the old cluster is recorded.
 	Checked, Deleting bool
+	// IgnoresLoss is true if a user has overridden the check for losses.
+	IgnoresLoss bool
 	// Since is the time of the oldest answer of a Git server that the run may reuse.
 	Since time.Time
 	// Switches are the calls that move the traffic.
@@ -83,6 +85,7 @@ func ScopeOf(run *v1beta1.RecoveryRun) Scope {
 		Since: acceptedSince(run), Switches: SwitchCalls(run), PointNote: PointNote(run),
 		Ref: p.Ref, Point: p.Point, FrozenSecret: p.FrozenSecret, Unpromoted: p.Unpromoted,
 		Sources: p.Sources, Suspension: p.Suspension, OtherServers: p.OtherServers,
+		IgnoresLoss: run.Spec.Ignores(v1beta1.OverrideLoss),
 	}
 }
 

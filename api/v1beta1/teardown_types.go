@@ -47,8 +47,9 @@ type TeardownPolicy struct {
 	// +optional
 	Drain DrainPolicy `json:"drain,omitzero"`
 	// Disposable lets a run delete the cluster although it has objects or manual changes that are not in the
-	// repository. The snapshot keeps them, and the report lists them. With Objects, a volume without a backup still stops
-	// the run. With ObjectsAndVolumes, its data is lost. By default, every loss stops the run.
+	// repository. The report lists them, and the snapshot keeps them if the controller has a store. With Objects, a volume
+	// without a backup still stops the run. With ObjectsAndVolumes, its data is lost, and a cluster that does not answer is
+	// deleted without a snapshot. By default, every loss stops the run.
 	//
 	// +optional
 	Disposable Disposable `json:"disposable,omitempty"`

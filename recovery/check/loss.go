@@ -170,6 +170,7 @@ func (c *Checker) findLoss(
 		ClusterID: health.KubeSystemUID,
 		Save:      scope.Run != "" && c.Renderer.Points != nil,
 	}
+	settings.Rules.MayBePartial = scope.IgnoresLoss // so that the rest still gets into the snapshot
 	if settings.Inventory, err = c.FactsOf(inc.Namespace, inc.Name).Inventory(ctx); err != nil {
 		return none, err
 	}

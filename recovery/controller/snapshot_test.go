@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
@@ -72,7 +73,10 @@ func TestSnapshotWithoutSecrets(t *testing.T) {
 	w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Snapshot = v1beta1.SnapshotWithoutSecrets })
 	w.existing(earlier)
 	w.engine.loss = withScratch()
-	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+	notes := w.report(w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))).Loss.Notes
+	if !strings.Contains(fmt.Sprint(notes), "the snapshot has no Secrets") {
+		t.Errorf("the report has the notes %q", notes)
+	}
 	if got := w.snapshot(point.SnapshotQuery{Name: "night", All: true}); got != "[one scratch] 0" {
 		t.Errorf("the snapshot has %s", got)
 	}
@@ -117,9 +121,23 @@ func TestNoDeletionWithoutASnapshot(t *testing.T) {
 	}
 	override := func(s *v1beta1.RecoveryRunSpec) { s.Overrides = []v1beta1.Override{v1beta1.OverrideLoss} }
 	lost := w.report(w.succeeds(w.start("anyway", v1beta1.OperationTeardown, override))).Loss
+	if !w.engine.asksFor.Rules.MayBePartial {
+		t.Error("with the override, one broken API would cost the whole snapshot")
+	}
 	if lost.Snapshot != "" || !strings.Contains(fmt.Sprint(lost.Notes), "no snapshot has the objects of Cluster dev") {
 		t.Errorf("the report does not say that there is no snapshot: %+v", lost)
 	}
+}
+
+func TestObjectsInAFailedClusterNeedTheSnapshot(t *testing.T) {
+	w := newStoring(t, nil)
+	w.pushCrash()
+	w.failsWith(w.start("morning", v1beta1.OperationRebuild, nil), v1beta1.ReasonNotApplied)
+	w.fillStore("snapshot-")
+	w.engine.loss = &loss.Preview{Groups: []loss.Group{{Class: loss.Lost, Count: 1}}} // the plan excuses it
+	w.failsWith(w.start("night", v1beta1.OperationTeardown, nil), v1beta1.ReasonUnrecoverable, "its snapshot was not stored")
+	w.engine.loss = nil
+	w.succeeds(w.start("unused", v1beta1.OperationTeardown, nil))
 }
 
 func TestDeadClusterIsReplacedWithoutASnapshot(t *testing.T) {
@@ -199,6 +217,27 @@ func TestDrillIsComparedWithTheLivingCluster(t *testing.T) {
 	}
 	run := w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
 	w.wantAsBefore(run, metav1.ConditionFalse, "Cluster dev has what this cluster lacks")
+}
+
+func TestFailoverComparesAfterTheSwitch(t *testing.T) {
+	w := newStoring(t, nil)
+	w.standby()
+	w.existing(earlier)
+	w.engine.loss = running()
+	name := w.start("over", v1beta1.OperationFailover, func(s *v1beta1.RecoveryRunSpec) {
+		s.Failover, s.Expect.State = takesOver(s.Operation), v1beta1.ExpectAlive
+	})
+	w.engine.onLook = func() {
+		run := w.run(name)
+		if run.Status.RecoveredAt == nil {
+			return
+		}
+		w.engine.loss = nil
+		if phase := recovery.Current(run); phase != nil {
+			t.Errorf("users wait for the comparison in phase %s", phase.Name)
+		}
+	}
+	w.wantAsBefore(w.succeeds(name), metav1.ConditionFalse, "DaemonSet.apps shop/agent")
 }
 
 func TestCheckShowsAFullStore(t *testing.T) {

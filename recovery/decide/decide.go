@@ -120,6 +120,8 @@ func finishing(o recovery.Observation) recovery.Decision {
 	// The ConfigMap is deleted with its run, and a namespace that is being deleted accepts no new one. The store
 	// still gets the report, or a user could hide a run by deleting it.
 	switch deleted := o.Run.DeletionTimestamp != nil; {
+	case !deleted && rebuild.RecountDue(o):
+		return rebuild.Recount(o)
 	case !deleted && !o.Report.Final:
 		return recovery.Decision{Action: recovery.StoreReport}
 	case !deleted && o.KeepsPoints && recovery.NeedsPoint(o.Run):

@@ -25,6 +25,7 @@ const (
 )
 
 // AddSnapshot stores the objects of the cluster that a run deletes, reads them back, and returns the name of the snapshot.
+// It notes in the preview what it leaves out.
 func (k Keeper) AddSnapshot(ctx context.Context, scope recovery.Scope, run string, of *loss.Preview) (string, error) {
 	id, err := k.PinID(ctx, scope.Old.Key(), scope.Old.Spec, nil)
 	if err != nil {
@@ -35,6 +36,7 @@ func (k Keeper) AddSnapshot(ctx context.Context, scope recovery.Scope, run strin
 	objects := of.Objects
 	if scope.Old.Spec.Teardown.Snapshot == v1beta1.SnapshotWithoutSecrets {
 		objects = slices.DeleteFunc(slices.Clone(objects), loss.Saved.IsSecret)
+		of.Notes = append(of.Notes, "the snapshot has no Secrets (spec.teardown.snapshot)")
 	}
 	if err := p.hold(objects); err != nil {
 		return "", err

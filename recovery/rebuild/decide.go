@@ -181,10 +181,22 @@ func Verification(o recovery.Observation) recovery.Decision {
 	return JobVerify.Await(o, "the comparison of the cluster with Git")
 }
 
-// afterRecount ends the verification when the cluster was compared with the old one. That does not count as recovery time.
+// afterRecount ends the verification when the cluster was compared with the old one. A failover does that at its end, because
+// users wait for the switch.
 func afterRecount(o recovery.Observation, message string) recovery.Decision {
-	if o.HasStore && !JobAsBefore.Done(o.Run) {
-		return JobAsBefore.Await(o, "the comparison with the cluster that ran before")
+	if RecountDue(o) && !recovery.FailsOver(o.Run) {
+		return Recount(o)
 	}
 	return recovery.Decision{Action: recovery.Advance, Message: message}
+}
+
+// RecountDue reports whether a run has yet to compare its verified cluster with the one that ran before.
+func RecountDue(o recovery.Observation) bool {
+	s := o.Run.Status
+	return o.HasStore && s.RecoveredAt != nil && s.Failure == nil && !JobAsBefore.Done(o.Run)
+}
+
+// Recount makes that comparison.
+func Recount(o recovery.Observation) recovery.Decision {
+	return JobAsBefore.Await(o, "the comparison with the cluster that ran before")
 }

@@ -114,6 +114,9 @@ func (d *deviations) requests(r *Report) {
 		d.add("HoldsOverridden", "the run was allowed to ignore holds; there were none")
 	}
 	d.blockers(r)
+	if slices.Contains(r.Overrides, v1beta1.OverrideLoss) {
+		d.add("LossOverridden", "the run was allowed to ignore losses; it deletes data outside of the cluster only with a waiver")
+	}
 	still := 0.0
 	for _, p := range r.Phases {
 		still += p.StoodStillSeconds

@@ -19,8 +19,9 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
-// Census has what runs in a cluster: workloads with ready pods, Services with endpoints, hosts, bound claims, and the kinds
-// of custom resources in each namespace (design rule 22). A key describes one of them, such as "the pods of Deployment.apps a/b".
+// Census has what runs in a cluster: workloads with ready pods, Services with endpoints, hosts, and in each namespace
+// bound claims and the kinds of custom resources (design rule 22). A key describes one of them, such
+// as "the pods of Deployment.apps a/b".
 type Census map[string]Running
 
 // Running says where something in a Census comes from.
@@ -87,7 +88,8 @@ func signsOf(id manifests.ID, m *metav1.PartialObjectMetadata, object map[string
 	case gk.String() == endpointSlice:
 		signs = endpointsOf(manifests.NewID(index.Service, id.Namespace, m.Labels[discoveryv1.LabelServiceName]), object)
 	case gk == index.Claim && nested.String(object, "status", "phase") == "Bound" && (owner == nil || owner.Kind != "Pod"):
-		signs = []sign{{what: "the volume of " + id.String(), objects: itself}}
+		// Their number follows that of replicas, and operators choose their names.
+		signs = []sign{{what: "every bound claim in " + id.Namespace, objects: itself, inSpec: true}}
 	case builtin.Lookup(gk) == nil && owner == nil: // their names can be random, so only the kind counts
 		what := "every " + gk.String() + " in " + cmp.Or(id.Namespace, "the cluster")
 		signs = []sign{{what: what, objects: itself, inSpec: true}}
@@ -114,6 +116,9 @@ func (j *judge) census() Census {
 	lost := j.preview.lostObjects()
 	all := Census{}
 	for _, s := range j.signs {
+		if root, _ := j.rootOf(s.objects[0]); s.inSpec && root.Name == "" {
+			continue // no commit could ever explain its absence, and the pods that need it count anyway
+		}
 		r, seen := all[s.what]
 		r.Declared = r.Declared || !seen
 		for _, id := range s.objects {

@@ -59,7 +59,7 @@ func Inspect(ctx context.Context, objects []manifests.Object, o Options) (*Previ
 			saved.add(r, m, u)
 		}
 	}
-	if o.DisposableObjects {
+	if o.DisposableObjects || o.MayBePartial {
 		listing.Unanswered = func(gv schema.GroupVersion) { c.Unanswered = append(c.Unanswered, gv) }
 	}
 	report, err := verify.Verify(ctx, objects, verify.Options{

@@ -26,6 +26,8 @@ type Rules struct {
 	Backups map[manifests.ID]Backup
 	// DisposableObjects excuses the loss of objects and fields, and DisposableVolumes that of the data in the cluster.
 	DisposableObjects, DisposableVolumes bool
+	// MayBePartial continues without an aggregated API that does not answer, as DisposableObjects does.
+	MayBePartial bool
 	// Kept are the Secrets that the next cluster gets.
 	Kept []manifests.ID
 	// MayBeNewer is true if the cluster may have later commits than the manifests. What Flux or Argo CD has

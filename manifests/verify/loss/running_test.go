@@ -63,6 +63,9 @@ func TestWhatRuns(t *testing.T) {
 	ownPlane(t)
 	objects := inGit(t,
 		`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: real, name: web}, spec: `+podsOf("web", "registry.example/web:1", "")+`}`,
+		`{apiVersion: apps/v1, kind: StatefulSet, metadata: {namespace: real, name: db}, spec: {replicas: 0, selector: {matchLabels: {app: db}},
+			template: {metadata: {labels: {app: db}}, spec: {containers: [{name: main, image: registry.example/db:1}]}},
+			volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]}}`,
 		`{apiVersion: v1, kind: Service, metadata: {namespace: real, name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}`,
 		`{apiVersion: apps/v1, kind: DaemonSet, metadata: {namespace: real, name: cache},
 			spec: `+podsOf("cache", "registry.example/cache:1", "nodeSelector: {example.com/disk: ssd}")+`}`,
@@ -78,6 +81,12 @@ func censusOfTheCluster(t *testing.T, objects []manifests.Object) {
 	ingresses := schema.GroupVersionResource{Group: "networking.k8s.io", Version: "v1", Resource: "ingresses"}
 	create(t, ingresses, "kubectl-create",
 		`{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: real, name: demo}, spec: {rules: [{host: demo.example.com}]}}`)
+	// The StatefulSet has no replicas, so a new cluster is right not to have the claim that it has left.
+	create(t, core("persistentvolumes"), "provisioner", `{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {capacity: {storage: 1Gi},
+		accessModes: [ReadWriteOnce], storageClassName: manual, csi: {driver: ebs.csi.aws.com, volumeHandle: vol-1}}}`)
+	create(t, core("persistentvolumeclaims"), "kube-controller-manager", `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {namespace: real,
+		name: data-db-0, labels: {app: db}}, spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 1Gi}}}}`)
+	await(t, core("persistentvolumeclaims"), "data-db-0", []string{"status", "phase"}, "Bound")
 	const host, endpoints, pods = "host demo.example.com", "the endpoints of Service real/web", "the pods of Deployment.apps real/web"
 	var census loss.Census
 	missing := func(removed string) (all []string, mayCome bool) {

@@ -39,7 +39,7 @@ type recount struct {
 }
 
 // compareWithOld finds what ran in the old cluster and does not run in the new one (design rule 22). It never fails the run.
-// Operators get some time to start their workloads, except in a failover, whose users wait for the switch.
+// Operators get some time to start their workloads.
 func (r *Rebuilder) compareWithOld(ctx context.Context, a action.Attempt) (any, error) {
 	c, _ := a.Previous.(recount)
 	bounded, cancel := context.WithTimeout(ctx, censusTimeout)
@@ -50,7 +50,7 @@ func (r *Rebuilder) compareWithOld(ctx context.Context, a action.Attempt) (any, 
 	if c.before != nil {
 		c.missing, c.mayCome, c.err = r.missing(bounded, a.Observation, c.before)
 	}
-	waits := !recovery.FailsOver(a.Run) && r.Clock.Since(a.Run.Status.RecoveredAt.Time) < settleTimeout
+	waits := r.Clock.Since(a.Run.Status.RecoveredAt.Time) < settleTimeout
 	switch {
 	case waits && c.err != nil && c.before != nil:
 		return c, errors.New(c.err.Error()) // a Fault would fail the run
@@ -118,7 +118,7 @@ func (r *Rebuilder) recordRecount(ctx context.Context, o recovery.Observation) e
 		return err
 	}
 	status, reason := metav1.ConditionTrue, v1beta1.ReasonAsExpected
-	message := "all that runs in " + c.from + " runs here, or a commit has ended it"
+	message := "all that runs in " + c.from + " runs here, unless a commit or the rules of a drill have ended it"
 	switch {
 	case c.err != nil:
 		status, reason, message = metav1.ConditionUnknown, v1beta1.ReasonFailed, "the clusters were not compared: "+c.err.Error()

@@ -20,6 +20,7 @@ func NewForgetCommand(env cli.Env) *cobra.Command {
 		Use: "forget PLAN --store URL --store-key FILE", Short: "Delete what the store has of a cluster that is no longer needed",
 		Long: `Delete the recovery points, snapshots, kept Secrets and CA keys of a plan's cluster from the store.
 Its reports stay. This cannot be undone. Delete the plan and the ClusterRecord first.
+If the plan had several clusters, each call forgets the newest of them.
 
 To list the plans in the store: refloat cluster restore`,
 		Args: cli.OneArg("the name that the plan had"),
