@@ -140,7 +140,8 @@ func (t *Trial) assume() {
 	t.Linter.Assume, t.Linter.Ignore, t.Options.DetectOpenShift = &a.Assumptions, t.config.Ignore, true
 	for _, s := range a.Secrets {
 		namespace, name, _ := strings.Cut(s, "/")
-		t.Options.BootstrapSecrets = gitops.WithSecrets(t.Options.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: namespace, Name: name})
+		secret := manifests.ID{Kind: "Secret", Namespace: namespace, Name: name}
+		t.Options.BootstrapSecrets = gitops.WithSecrets(t.Options.BootstrapSecrets, secret)
 	}
 	for _, k := range a.Kinds {
 		if t.Options.KnownKinds == nil {
