@@ -54,10 +54,8 @@ func startFleet(ctx context.Context, v version) (f *fleet, err error) {
 	if err != nil {
 		return f, err
 	}
-	for _, d := range provider {
-		if err := f.Client.Create(ctx, d); err != nil {
-			return f, err
-		}
+	if err := testenv.InstallCRDs(ctx, f.plane.Config, provider); err != nil {
+		return f, err
 	}
 	kubeconfig, err := testenv.Kubeconfig(f.plane.Config)
 	if err != nil {
