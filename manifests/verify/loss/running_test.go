@@ -75,6 +75,7 @@ func TestWhatRuns(t *testing.T) {
 	t.Run("the census", func(t *testing.T) { censusOfTheCluster(t, objects) })
 	t.Run("labels on nodes", func(t *testing.T) { labelsOnNodes(t, objects) })
 	t.Run("an aborted release", func(t *testing.T) { abortedRelease(t, objects) })
+	t.Run("an API that does not answer", func(t *testing.T) { silentAPI(t, objects) })
 }
 
 func censusOfTheCluster(t *testing.T, objects []manifests.Object) {
@@ -151,4 +152,30 @@ func abortedRelease(t *testing.T, objects []manifests.Object) {
 		}
 		return nil
 	})
+}
+
+func silentAPI(t *testing.T, objects []manifests.Object) {
+	services := schema.GroupVersionResource{Group: "apiregistration.k8s.io", Version: "v1", Resource: "apiservices"}
+	create(t, services, "kubectl-create", `{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.wardle.example.com},
+		spec: {group: wardle.example.com, version: v1, groupPriorityMinimum: 100, versionPriority: 1, insecureSkipTLSVerify: true,
+		service: {namespace: real, name: none}}}`)
+	inspect := func(rules loss.Rules) (*loss.Preview, error) {
+		return loss.Inspect(t.Context(), objects, loss.Options{Config: plane.Config, Simulated: true, Save: true, Rules: rules})
+	}
+	testenv.Eventually(t, "the API to be missed", func() error {
+		if _, err := inspect(loss.Rules{}); !strings.Contains(fmt.Sprint(err), "wardle.example.com") {
+			return fmt.Errorf("the error is %v", err)
+		}
+		return nil
+	})
+	for _, rules := range []loss.Rules{{DisposableObjects: true}, {MayBePartial: true}} {
+		p, err := inspect(rules)
+		if err != nil {
+			t.Fatal(err)
+		}
+		named := slices.ContainsFunc(p.Lost, func(i loss.Item) bool { return strings.Contains(i.Reason, "in no snapshot") })
+		if !p.Partial || !named || len(p.Objects) < len(objects) {
+			t.Errorf("with %+v, %d objects are saved, and this is lost: %+v", rules, len(p.Objects), p.Lost)
+		}
+	}
 }
