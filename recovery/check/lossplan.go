@@ -41,7 +41,10 @@ func (c *Checker) Census(ctx context.Context, side recovery.Side) (loss.Census, 
 	if err != nil {
 		return nil, err
 	}
-	living, err := c.lossOfPlan(ctx, plan, nil)
+	// A drill writes nothing to this cluster, not even the accounts for reading it.
+	withoutAccounts := *c.Access
+	withoutAccounts.AssumeRole = nil
+	living, err := PreviewLoss(ctx, &withoutAccounts, c.Engine, plan)
 	if err != nil {
 		return nil, err
 	}
