@@ -164,7 +164,7 @@ func silentAPI(t *testing.T, objects []manifests.Object) {
 	}
 	testenv.Eventually(t, "the API to be missed", func() error {
 		if _, err := inspect(loss.Rules{}); !strings.Contains(fmt.Sprint(err), "wardle.example.com") {
-			return fmt.Errorf("the error is %v", err)
+			return fmt.Errorf("the error is %q", fmt.Sprint(err))
 		}
 		return nil
 	})
