@@ -13,7 +13,7 @@ import (
 )
 
 // snapshotStored stores the objects that the check for losses has read (design rule 22). Without them, a run deletes
-// only a cluster that is dead or never came up.
+// only a cluster that is dead, or that never came up and has nothing to lose.
 func snapshotStored(ctx context.Context, s *Subject) []Finding {
 	preview := s.Loss.Preview
 	if preview == nil || s.Renderer.Points == nil {

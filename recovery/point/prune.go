@@ -1,7 +1,6 @@
 package point
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -149,7 +148,9 @@ func Forget(ctx context.Context, l *Library, id ID) error {
 	for _, prefix := range []string{caKeys, secretsPrefix + own, snapshotPrefix + own, pointPrefix + own} {
 		names, err := l.files.List(ctx, prefix)
 		for _, name := range names {
-			err = cmp.Or(err, l.files.Delete(ctx, name))
+			if err == nil { // a point must not outlive the later one that makes it suspect
+				err = l.files.Delete(ctx, name)
+			}
 		}
 		if err == nil {
 			names, err = l.files.List(ctx, prefix)

@@ -132,3 +132,18 @@ func TestForgetAfterEveryFailure(t *testing.T) {
 		}
 	}
 }
+
+func TestForgetStopsAtTheFirstError(t *testing.T) {
+	l, files := newLibrary(t)
+	add(t, l, pointOn(0), pointOn(1))
+	oldest := files.named(pointPrefix)[0]
+	files.before = func(operation, name string) error {
+		if operation == "delete" && name == oldest {
+			return errors.New("denied")
+		}
+		return nil
+	}
+	if err := Forget(t.Context(), l, shopID); err == nil || len(files.named(pointPrefix)) != 2 {
+		t.Errorf("after the error %v, these points are left: %v", err, files.named(pointPrefix))
+	}
+}
