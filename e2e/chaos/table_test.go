@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // TestTable counts a point that passed, one that failed, and one that was missed.
@@ -86,5 +87,15 @@ func TestLimitOfAPoint(t *testing.T) {
 		if got := (&World{longest: test.longest}).limit(Point{Bug: test.bug}); got != test.want {
 			t.Errorf("after %s, bug %q: %s, want %s", test.longest, test.bug, got, test.want)
 		}
+	}
+}
+
+// TestFreezeIsNoOutage checks that a busy machine does not stretch a freeze until the frozen proxy looks like a dead cluster.
+func TestFreezeIsNoOutage(t *testing.T) {
+	if got := (&World{longest: usualRun}).freezeLimit(); got != takeover {
+		t.Errorf("on an idle machine the freeze lasts %s, want %s", got, takeover)
+	}
+	if got := (&World{longest: 10 * usualRun}).freezeLimit(); got >= recovery.SilenceTimeout {
+		t.Errorf("on a busy machine the freeze lasts %s, want less than %s", got, recovery.SilenceTimeout)
 	}
 }

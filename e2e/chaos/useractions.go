@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // onKill kills the controller and starts the next one.
@@ -41,6 +42,12 @@ func (t *trial) last() process {
 // takeover is the time limit for the second controller to take over from a frozen one.
 const takeover = 20 * time.Second
 
+// freezeLimit returns how long a controller waits frozen for the takeover. A frozen proxy answers no one, so
+// even on a busy machine the freeze ends before the other controller may take the cluster for dead.
+func (w *World) freezeLimit() time.Duration {
+	return min(w.scaledTimeout(takeover), recovery.SilenceTimeout*2/3)
+}
+
 // onFreeze freezes the controller and starts another one. When that has taken over the run and
 // continued it, or completed it, the first controller is thawed. Its requests between the claim and
 // the fence of the other one are harmless.
@@ -48,7 +55,7 @@ func (t *trial) onFreeze(front *faultproxy.Front) {
 	frozen := t.last()
 	frozen.freeze()
 	t.pending.Go(func() {
-		limit := t.scaledTimeout(takeover)
+		limit := t.freezeLimit()
 		// A late controller stays frozen until the run has ended. That needs a shared proxy: any other
 		// holds the requests of the second controller, too.
 		if t.point.Fault.Late && front.Shared() {
