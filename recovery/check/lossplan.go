@@ -31,20 +31,31 @@ type PlanLoss struct {
 // PreviewLoss compares the plan's live cluster with the manifests that the plan refers to now. It
 // changes nothing. An error means that the losses are unknown.
 func PreviewLoss(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*PlanLoss, error) {
-	r := &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}}
-	return r.lossOfPlan(ctx, plan, nil)
+	return withoutStore(a, e).lossOfPlan(ctx, plan, nil)
 }
 
-// Census returns what runs in the living cluster of a plan. It changes nothing. Without a cluster, the error is ErrNothingToLose.
-func (c *Checker) Census(ctx context.Context, side recovery.Side) (loss.Census, error) {
-	plan, err := access.RequirePlan(ctx, c.Reader, side.Namespace, side.Plan)
+func withoutStore(a *access.Access, e engine.Engine) *Checker {
+	return &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}}
+}
+
+// Census returns what runs in the living cluster of a drill's plan. It changes nothing, and reads the commit or the recovery
+// point that the drill has pinned. Without a cluster, the error is ErrNothingToLose.
+func (c *Checker) Census(ctx context.Context, drill *v1beta1.RecoveryRun) (loss.Census, error) {
+	scope := recovery.ScopeOf(drill)
+	plan, err := access.RequirePlan(ctx, c.Reader, scope.Namespace, scope.Plan)
+	if err != nil {
+		return nil, err
+	}
+	// The living cluster has its own name, and no rule of a drill has changed its manifests.
+	scope.Target, scope.Operation = scope.Cluster, v1beta1.OperationRebuild
+	m, err := c.Renderer.RenderFrozen(ctx, scope, drill.Status.Pinned.Commit, nil)
 	if err != nil {
 		return nil, err
 	}
 	// A drill writes nothing to this cluster, not even the accounts for reading it.
 	withoutAccounts := *c.Access
 	withoutAccounts.AssumeRole = nil
-	living, err := PreviewLoss(ctx, &withoutAccounts, c.Engine, plan)
+	living, err := withoutStore(&withoutAccounts, c.Engine).lossOfPlan(ctx, plan, m)
 	if err != nil {
 		return nil, err
 	}

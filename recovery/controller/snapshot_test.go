@@ -219,6 +219,17 @@ func TestDrillIsComparedWithTheLivingCluster(t *testing.T) {
 	w.wantAsBefore(run, metav1.ConditionFalse, "Cluster dev has what this cluster lacks")
 }
 
+// TestDrillComparesWithItsPinnedCommit checks that the comparison does not read the branch again.
+func TestDrillComparesWithItsPinnedCommit(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.engine.loss = running()
+	name := w.start("drill", v1beta1.OperationDrill, nil)
+	w.until(name, "the commit is pinned", func(run *v1beta1.RecoveryRun) bool { return recovery.ScopeOf(run).Checked })
+	w.repo.Commit(map[string]string{"state/all.yaml": "kind: ["})
+	w.wantAsBefore(w.succeeds(name), metav1.ConditionTrue, "all that runs in Cluster dev")
+}
+
 func TestFailoverComparesAfterTheSwitch(t *testing.T) {
 	w := newStoring(t, nil)
 	w.standby()

@@ -67,7 +67,7 @@ func (r *Rebuilder) oldCensus(ctx context.Context, run *v1beta1.RecoveryRun) (be
 		return nil, "", nil
 	}
 	if scope.Operation == v1beta1.OperationDrill {
-		before, err = r.Checker.Census(ctx, scope.Side)
+		before, err = r.Checker.Census(ctx, run)
 		if !errors.Is(err, check.ErrNothingToLose) {
 			return before, "Cluster " + scope.Cluster, err
 		}
