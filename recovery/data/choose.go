@@ -34,14 +34,34 @@ type Memory struct {
 	Unfilled bool `json:"unfilled,omitempty"`
 }
 
-// left returns the last backups with the volumes that a restore has not got from them.
-func (m Memory) left(restored *Record) (left []Backup) {
-	pending := m.Unrestored
+// pending returns the last backups that no cluster has got yet, the newest first.
+func (m Memory) pending() []Backup {
 	if m.Exact {
-		pending = slices.Concat(m.Last.Backups, pending)
+		return slices.Concat(m.Last.Backups, m.Unrestored)
 	}
-	for _, b := range pending {
-		for _, done := range restored.Backups {
+	return m.Unrestored
+}
+
+// absent returns the newest backups with the volumes that outdated manifests lack. They take the place of the last backup,
+// which a dead cluster could not make.
+func (p *Plan) absent(o RestoreOptions, found map[*source][]point, pending []Backup) (absent []Backup) {
+	for _, s := range p.sources {
+		newest := newestWith(found[s], nil)
+		if newest == nil || !o.Outdated || o.Memory.Exact {
+			continue
+		}
+		b := newest.record(s)
+		b.Volumes = slices.DeleteFunc(slices.Clone(b.Volumes), func(k string) bool { return p.volume(k) != nil })
+		b.LostWrites = &metav1.Duration{Duration: newest.age(o.StoppedAt, nil)}
+		absent = append(absent, b)
+	}
+	return without(absent, pending)
+}
+
+// without returns backups without the volumes that others have under the same name.
+func without(backups, others []Backup) (left []Backup) {
+	for _, b := range backups {
+		for _, done := range others {
 			if done.Source == b.Source && done.Name == b.Name {
 				b.Volumes = lacking(b.Volumes, done.Volumes)
 			}
@@ -82,6 +102,8 @@ type point struct {
 	Expires *metav1.Time    `json:"expires"`
 	Volumes []string        `json:"volumes"`
 	Saved   json.RawMessage `json:"saved,omitempty"`
+	// lost is the time for which writes went on after a backup of Memory; nil for none.
+	lost *metav1.Duration
 }
 
 func (p point) record(s *source) Backup {
@@ -89,7 +111,7 @@ func (p point) record(s *source) Backup {
 }
 
 func pointOf(b Backup) point {
-	return point{Name: b.Name, Time: b.Time, Expires: b.Expires, Volumes: b.Volumes, Saved: json.RawMessage(b.Saved)}
+	return point{Name: b.Name, Time: b.Time, Expires: b.Expires, Volumes: b.Volumes, Saved: json.RawMessage(b.Saved), lost: b.LostWrites}
 }
 
 // age returns the time before stopped whose writes the point lacks. newest limits it for a tool that also keeps a log.
@@ -159,7 +181,7 @@ func (p *Plan) CheckStores(m Memory) error {
 // repository does not have is not restored.
 func (p *Plan) chooseExact(m Memory, found map[*source][]point) (chosen []choice, err error) {
 	var newer []string
-	for i, b := range slices.Concat(m.Last.Backups, m.Unrestored) {
+	for i, b := range m.pending() {
 		s, taken := p.source(b.Source), pointOf(b)
 		taken.Volumes = slices.DeleteFunc(lacking(b.Volumes, newer), func(k string) bool { return s == nil || !p.restores(s, k) })
 		empty := p.wouldBeEmpty(m.Last, b, lacking(b.Volumes, taken.Volumes))

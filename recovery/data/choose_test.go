@@ -119,7 +119,7 @@ func TestBackupsStayUntilTheyAreRestored(t *testing.T) {
 	} {
 		m.Exact = test.exact
 		var got []string
-		for _, b := range usable(m.left(&Record{Backups: test.restored}), test.restored, now) {
+		for _, b := range usable(without(m.pending(), test.restored), test.restored, now) {
 			got = append(got, fmt.Sprint(b.Name, b.Volumes))
 		}
 		if strings.Join(got, " ") != test.want {
@@ -231,7 +231,7 @@ func TestGaps(t *testing.T) {
 	} {
 		r := &Record{Backups: test.restored}
 		r.Summary, r.Restored, r.LostWrites = "done", true, &metav1.Duration{}
-		planOf(t, "shop "+test.files).addGaps(r, test.o)
+		planOf(t, "shop "+test.files).addGaps(r, test.o, test.o.Memory.pending(), now)
 		wantText(t, r.Summary, want)
 		wantText(t, r.LostWrites == nil, fmt.Sprint(test.o.Exists))
 	}

@@ -163,6 +163,24 @@ func TestVolumeSurvivesADayWithoutItsClaim(t *testing.T) {
 	wantText(t, late.unrestored, "[]")
 }
 
+// TestVolumeSurvivesAnOutageAndAnOlderPoint has a cluster that dies, so that only a scheduled backup has its new claim.
+func TestVolumeSurvivesAnOutageAndAnOlderPoint(t *testing.T) {
+	t.Parallel()
+	uploads := inShop(claimKind, "uploads", "spec: {storageClassName: my-disks, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}")
+	dead := runningSite(t, planOf(t, "shop velero", uploads))
+	must(t, dead.call(dead.backUp))
+	dead.memory, dead.plan = Memory{}, planOf(t, "shop velero")
+	next := dead.next()
+	var record *Record
+	must(t, next.crashing(next.restore(RestoreOptions{Outdated: true, StoppedAt: now.Add(time.Hour)}, &record)))
+	if !strings.Contains(record.Summary, "not restored: my-shop/uploads in backup") {
+		t.Errorf("the run says: %s", record.Summary)
+	}
+	if left := next.unrestored; len(left) != 1 || !slices.Equal(left[0].Volumes, []string{"my-shop/uploads"}) || left[0].LostWrites.Duration < time.Hour {
+		t.Errorf("later clusters can restore %+v", left)
+	}
+}
+
 func TestBadBackupIsNotRemembered(t *testing.T) {
 	t.Parallel()
 	const started = `startTimestamp: "2026-12-29T02:42:53Z"`

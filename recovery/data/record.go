@@ -14,6 +14,8 @@ type Record struct {
 	StoppedAt *metav1.Time `json:"stoppedAt,omitempty"`
 	// Backups that the run took or chose to restore.
 	Backups []Backup `json:"backups,omitempty"`
+	// Unrestored becomes Memory.Unrestored. Only the copy of the record in the cluster has it.
+	Unrestored []Backup `json:"unrestored,omitempty"`
 	// Proofs are what Jobs of the repository printed about the data.
 	Proofs []Proof `json:"proofs,omitempty"`
 }

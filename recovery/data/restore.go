@@ -33,6 +33,8 @@ type RestoreOptions struct {
 	Promote, Exists bool
 	// Older allows the newest backups that there are, if the last ones cannot be restored.
 	Older bool
+	// Outdated is true if the manifests can be older than the cluster that had the data, as those of a recovery point.
+	Outdated bool
 	// Shared is true if the cluster that had the data may still run.
 	Shared bool
 	// Release is called for a database that has its data. Its manifest can be applied from then on.
@@ -61,8 +63,8 @@ func (c *Cluster) Restore(ctx context.Context, p *Plan, o RestoreOptions) (*Reco
 		}
 	}
 	if err == nil {
-		unrestored := usable(o.Memory.left(record), record.Backups, c.clock.Now())
-		err = errors.Join(o.Filled(ctx, unrestored), c.cleanUp(ctx, true))
+		err = errors.Join(o.Filled(ctx, record.Unrestored), c.cleanUp(ctx, true))
+		record.Unrestored = nil
 	} else if _, final := errors.AsType[*Error](err); final {
 		// A schedule would back up the pods that hold the volumes, and a retry would find the failed Job.
 		bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
@@ -88,14 +90,15 @@ func (c *Cluster) keep(ctx context.Context, kept *unstructured.Unstructured, rec
 
 func (c *Cluster) restore(ctx context.Context, p *Plan, o RestoreOptions) (*Record, error) {
 	var chosen []choice
+	pending := o.Memory.pending() // the summary names an expired backup for a last time
 	if !o.Exists {
+		var found map[*source][]point
 		var err error
-		all := o.Memory.Unrestored // the summary names an expired backup for a last time
-		o.Memory.Unrestored = usable(all, nil, c.clock.Now())
-		if chosen, err = c.fill(ctx, p, &o); err != nil {
+		o.Memory.Unrestored = usable(o.Memory.Unrestored, nil, c.clock.Now())
+		if chosen, found, err = c.fill(ctx, p, &o); err != nil {
 			return nil, err
 		}
-		o.Memory.Unrestored = all
+		pending = append(p.absent(o, found, pending), pending...)
 	}
 	for _, s := range p.sources {
 		if !s.standby || !o.Promote {
@@ -116,14 +119,14 @@ func (c *Cluster) restore(ctx context.Context, p *Plan, o RestoreOptions) (*Reco
 	}
 	record, err := result(chosen, facts, o)
 	if err == nil {
-		p.addGaps(record, o)
+		p.addGaps(record, o, pending, c.clock.Now())
 	}
 	return record, err
 }
 
 // fill chooses the backups and restores them. What needs no bucket to be chosen starts at once, so that a
-// database does not wait for another tool.
-func (c *Cluster) fill(ctx context.Context, p *Plan, options *RestoreOptions) ([]choice, error) {
+// database does not wait for another tool. found has all backups in the buckets.
+func (c *Cluster) fill(ctx context.Context, p *Plan, options *RestoreOptions) (chosen []choice, found map[*source][]point, err error) {
 	o := *options
 	group, ctx := errgroup.WithContext(ctx)
 	started := map[*source]bool{}
@@ -139,10 +142,8 @@ func (c *Cluster) fill(ctx context.Context, p *Plan, options *RestoreOptions) ([
 	if chosen, err := early.choose(o.Memory, nil, o.Always); err == nil {
 		start(chosen)
 	}
-	var chosen []choice
-	group.Go(func() error {
-		found, err := c.open(ctx, p)
-		if err == nil {
+	group.Go(func() (err error) {
+		if found, err = c.open(ctx, p); err == nil {
 			options.Memory.Exact = o.Memory.Exact && !o.Memory.overtaken(found)
 			chosen, err = p.choose(options.Memory, found, o.Always)
 			if err != nil && o.Older && options.Memory.Exact {
@@ -153,8 +154,8 @@ func (c *Cluster) fill(ctx context.Context, p *Plan, options *RestoreOptions) ([
 		start(chosen)
 		return err
 	})
-	err := group.Wait()
-	return chosen, err
+	err = group.Wait()
+	return chosen, found, err
 }
 
 // open lists the backups in the buckets. The sources of one tool take turns, because opening may restart it.

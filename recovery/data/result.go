@@ -1,6 +1,7 @@
 package data
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -55,7 +56,7 @@ func result(chosen []choice, facts []proven, o RestoreOptions) (*Record, error) 
 // standby has followed. A canary can be in another volume of the namespace, so it never makes a backup newer.
 func lossOf(one choice, facts []proven, unchecked []string, o RestoreOptions) (loss *metav1.Duration) {
 	if o.Memory.Exact && !(one.source.standby && slices.Contains(unchecked, one.source.GetNamespace())) {
-		return &metav1.Duration{}
+		return cmp.Or(one.lost, &metav1.Duration{})
 	}
 	if !one.source.tool.Latest {
 		loss = &metav1.Duration{Duration: one.age(o.StoppedAt, nil)}
@@ -70,16 +71,18 @@ func lossOf(one choice, facts []proven, unchecked []string, o RestoreOptions) (l
 	return loss
 }
 
-// addGaps adds to a record what a user could otherwise take for granted.
-func (p *Plan) addGaps(r *Record, o RestoreOptions) {
+// addGaps adds to a record what a user could otherwise take for granted, and what it has left of the pending backups.
+func (p *Plan) addGaps(r *Record, o RestoreOptions, pending []Backup, now time.Time) {
 	if own := p.expected(); o.Exists && len(own) > 0 {
 		if !r.Restored {
 			r.Summary = "no data was restored"
 		}
 		r.Summary, r.LostWrites = r.Summary+"; the standby keeps its own data in "+some(own), nil
 	}
+	pending = without(pending, r.Backups)
+	r.Unrestored = usable(pending, append(p.givenUp(), r.Backups...), now)
 	var left []string
-	for _, b := range o.Memory.left(r) {
+	for _, b := range pending {
 		for _, k := range b.Volumes {
 			left = append(left, k+" in backup "+b.Name)
 		}

@@ -92,6 +92,17 @@ func volumesOf(objects []*unstructured.Unstructured) (all []*volume) {
 	return all
 }
 
+// givenUp returns the claims that are declared disposable by name, as if a backup had them.
+func (p *Plan) givenUp() []Backup {
+	var b Backup
+	for _, u := range p.objects {
+		if u.GroupVersionKind() == claimKind && isDisposable(u) {
+			b.Volumes = append(b.Volumes, key(u))
+		}
+	}
+	return []Backup{b}
+}
+
 func isDisposable(u *unstructured.Unstructured) bool {
 	return strings.TrimSpace(u.GetAnnotations()[loss.AnnotationDisposable]) != ""
 }

@@ -153,9 +153,10 @@ func (r *Rebuilder) restoreOptions(ctx context.Context, o recovery.Observation) 
 	drill := run.Spec.Operation == v1beta1.OperationDrill
 	options := data.RestoreOptions{
 		Attempt: string(run.Status.Target.KubeSystemUID), Memory: ptr.Deref(memory, data.Memory{}), StoppedAt: recovery.WritesStopped(run),
-		Always:  failsOver || run.Status.Pinned.Plan.Data.Restore == v1beta1.RestoreAlways,
-		Older:   run.Spec.Ignores(v1beta1.OverrideUnrecoverable),
-		Promote: failsOver, Exists: failsOver && run.Status.Failover.Standby,
+		Always:   failsOver || run.Status.Pinned.Plan.Data.Restore == v1beta1.RestoreAlways,
+		Older:    run.Spec.Ignores(v1beta1.OverrideUnrecoverable),
+		Outdated: run.Status.Pinned.Point != "" && !drill,
+		Promote:  failsOver, Exists: failsOver && run.Status.Failover.Standby,
 		Shared: recovery.AfterAttack(run) || failsOver && (!recovery.IntentOf(run).Deletes() || recovery.Waived(run)),
 	}
 	if options.Exists { // a standby can be promoted more than once
