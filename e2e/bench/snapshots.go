@@ -24,8 +24,7 @@ import (
 
 const (
 	snapshotObjects = 10000
-	// snapshotNights is how many clusters are built. A year of them would take hours, so its size is extrapolated.
-	snapshotNights = 6
+	year            = 365
 )
 
 // snapshots stores the snapshots of one plan in a directory.
@@ -89,7 +88,7 @@ func (b *snapshots) growth(ctx context.Context, out io.Writer, s settings) error
 		return err
 	}
 	var sizes []float64
-	for range snapshotNights {
+	for range max(s.snapshotNights, 2) {
 		if err := onNewCluster(ctx, rendered.Objects, func(o loss.Options) error { return b.take(ctx, rendered.Objects, o) }); err != nil {
 			return err
 		}
@@ -100,10 +99,14 @@ func (b *snapshots) growth(ctx context.Context, out io.Writer, s settings) error
 		sizes = append(sizes, size)
 	}
 	first := sizes[0]
-	night := (sizes[snapshotNights-1] - first) / (snapshotNights - 1)
+	night := (sizes[len(sizes)-1] - first) / float64(len(sizes)-1)
 	figure(out, "snapshots.first", first/1024, "KiB")
 	figure(out, "snapshots.each_night", night/1024, "KiB")
-	figure(out, "snapshots.365_to_first_extrapolated", (first+364*night)/first, "x")
+	if len(sizes) >= year {
+		figure(out, "snapshots.365_to_first", sizes[year-1]/first, "x")
+	} else {
+		figure(out, "snapshots.365_to_first_extrapolated", (first+(year-1)*night)/first, "x")
+	}
 	return nil
 }
 
