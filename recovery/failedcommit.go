@@ -75,8 +75,7 @@ func clusterFailed(run *v1beta1.RecoveryRun) bool {
 	return conditionOf(run.Status.Failure.Phase) == v1beta1.ConditionClusterProvisioned
 }
 
-// FallbackCause returns why the schedule or the policy of a finished run is to start another one from a recovery
-// point; empty if it is not.
+// FallbackCause returns why a finished run is to be repeated from a recovery point; empty if it is not.
 func FallbackCause(run *v1beta1.RecoveryRun) string {
 	pinned, why := run.Status.Pinned, notUp(run)
 	if pinned == nil || pinned.FallbackFrom == "" || run.Status.Failure == nil || why == "" {

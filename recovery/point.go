@@ -1,29 +1,60 @@
 package recovery
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
-// MayFallBack reports whether a run may use a recovery point instead of a commit that does not work. A user
-// who wants a cluster can choose a point, and a drill is there to find such a commit. A teardown creates
-// nothing from the point, so it does not matter who starts it.
+// MayFallBack reports whether a run may use a recovery point instead of a commit that does not work. A drill is there to
+// find such a commit. A teardown creates nothing from the point, so it does not matter what its user has named.
 func MayFallBack(run *v1beta1.RecoveryRun) bool {
 	s := run.Spec
 	if s.Operation == v1beta1.OperationDrill || s.Rebuild.RetryOf != "" || run.Status.Pinned.Plan.Source.Fallback == v1beta1.FallbackNever {
 		return false
 	}
-	return s.Schedule != nil || s.Proposal != nil || s.Operation == v1beta1.OperationTeardown
+	return IntentOf(run).Automated() || s.Operation == v1beta1.OperationTeardown || !namesCommit(run)
 }
 
-// Repeats reports whether a schedule or a policy started a run in place of one whose commit did not come up.
+// namesCommit reports whether a user has chosen what a run applies: a recovery point, the state before an attack, a commit
+// in the plan, or the newest commit despite its blockers.
+func namesCommit(run *v1beta1.RecoveryRun) bool {
+	source := run.Status.Pinned.Plan.Source
+	inPlan := source.Ref.Commit != "" && source.PromotedFrom == nil && run.Status.Pinned.Point == ""
+	return inPlan || run.Spec.Point != nil || AfterAttack(run) || run.Spec.Ignores(v1beta1.OverrideUnrecoverable)
+}
+
+// Repeats reports whether the controller started a run in place of one whose commit did not come up.
 func Repeats(run *v1beta1.RecoveryRun) bool { return run.Spec.Skipped != nil }
+
+// Repetition returns the order that uses a recovery point in the place of a failed run. A rebuild replaces only the Cluster
+// which that run has left.
+func Repetition(failed *v1beta1.RecoveryRun) v1beta1.RecoveryRunSpec {
+	first := failed.Spec.DeepCopy()
+	if first.Operation == v1beta1.OperationRebuild {
+		left := ptr.Deref(failed.Status.Target, v1beta1.Incarnation{})
+		first.Expect = v1beta1.Expectation{Cluster: first.Expect.Cluster, ClusterUID: left.UID}
+	}
+	return v1beta1.RecoveryRunSpec{
+		PlanRef: first.PlanRef, Operation: first.Operation, Expect: first.Expect, Failover: first.Failover,
+		Proposal: first.Proposal, RequestedBy: first.RequestedBy, Reason: first.Reason, Skipped: failed.Status.FallbackDue(),
+	}
+}
+
+// RepeatedAs returns the name of the run that repeats the failed run of a user; empty if there is none.
+func RepeatedAs(run *v1beta1.RecoveryRun) string {
+	if run.Status.FallbackCause == "" || IntentOf(run).Automated() {
+		return ""
+	}
+	return fmt.Sprintf("%s-fallback-%.3x", text.NamePrefix(run.Spec.PlanRef.Name, maxDrillBase), sha256.Sum256([]byte(run.UID)))
+}
 
 // UsePoint returns a plan that renders like an earlier version. All that protects
 // the cluster or names a Secret stays as it is now: an old point must not bring back an old permission.
@@ -51,11 +82,17 @@ func PointNote(run *v1beta1.RecoveryRun) string {
 	return ""
 }
 
-// Skip describes a commit that a run cannot use. commit is empty if it could not be fetched.
+// FellBack reports whether a run has made its cluster from a recovery point that nobody asked for.
+func FellBack(run *v1beta1.RecoveryRun) bool {
+	c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFromPoint)
+	return c != nil && c.Reason == v1beta1.ReasonFellBack && run.Spec.Operation != v1beta1.OperationTeardown
+}
+
+// Skip describes a commit that a run cannot use. commit is empty if the run did not get as far as reading it.
 func Skip(commit, author, why string) *v1beta1.SkippedCommit {
 	message := fmt.Sprintf("commit %.12s by %s cannot be used: %s", commit, author, why)
 	if commit == "" {
-		message = "the current commit cannot be fetched: " + why
+		message = "the current commit cannot be used: " + why
 	}
 	return &v1beta1.SkippedCommit{Commit: commit, Message: text.Shorten(message, MaxWaiting)}
 }

@@ -68,6 +68,11 @@ type ClusterRecordSpec struct {
 	//
 	// +optional
 	DeletedUID types.UID `json:"deletedUID,omitempty"`
+	// ComparedUID is the UID of the last Cluster with which a drill compared its copy. A Cluster that Refloat did not
+	// create is only deleted after such a drill.
+	//
+	// +optional
+	ComparedUID types.UID `json:"comparedUID,omitempty"`
 	// RecoveredAt is when a run last verified a cluster of this name. A drill does not count.
 	//
 	// +optional
@@ -268,14 +273,10 @@ type RebuiltCluster struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	ClusterDigest string `json:"clusterDigest,omitempty"`
-	// PlanUID is the UID of the plan that the run used.
+	// PlanDigest identifies the spec of the plan that the run used, apart from its teardown rules.
 	//
-	// +required
-	PlanUID types.UID `json:"planUID"`
-	// PlanGeneration is the generation of that plan.
-	//
-	// +required
-	PlanGeneration int64 `json:"planGeneration"`
+	// +optional
+	PlanDigest string `json:"planDigest,omitempty"`
 	// Scheduled is true if a schedule created the run.
 	//
 	// +optional

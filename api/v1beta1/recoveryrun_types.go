@@ -91,7 +91,6 @@ const (
 // +kubebuilder:validation:XValidation:rule="(has(self.expect) && has(self.expect.state) ? self.expect.state : \"\") != 'Dead' || has(self.failover)",message="only a Failover or Failback can have expect.state Dead; for a Rebuild, use Unreachable"
 // +kubebuilder:validation:XValidation:rule="(has(self.expect) && has(self.expect.state) ? self.expect.state : \"\") != 'Unreachable' || has(self.failover) || self.operation == 'Rebuild' && !(has(self.rebuild) && has(self.rebuild.retryOf))",message="a Teardown, a Drill and a retry cannot have expect.state Unreachable"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !(has(self.rebuild) && has(self.rebuild.retryOf))",message="a Teardown and a retry cannot have point"
-// +kubebuilder:validation:XValidation:rule="!has(self.skipped) || has(self.schedule) || has(self.proposal)",message="only a run of a schedule or a policy can have skipped"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || !has(self.point.compromised) || !self.point.compromised || self.operation == 'Drill' && has(self.point.before)",message="only a Drill with point.before can have point.compromised; for other runs, mark the plan with refloat rebuild --compromised"
 // +kubebuilder:validation:XValidation:rule="!has(self.overrides) || size(self.overrides) == 0 || has(self.reason) && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy) > 0",message="overrides need a reason and requestedBy"
 type RecoveryRunSpec struct {
@@ -145,7 +144,7 @@ type RecoveryRunSpec struct {
 	//
 	// +optional
 	Proposal *Proposal `json:"proposal,omitempty"`
-	// Skipped is set if a schedule or a policy repeats a run whose commit did not come up. This run uses
+	// Skipped is set if the controller repeats a run whose commit did not come up. This run uses
 	// a recovery point. For a rebuild, expect.clusterUID is the Cluster that the failed run left.
 	//
 	// +optional
@@ -407,8 +406,7 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Failure *Failure `json:"failure,omitempty"`
-	// FallbackCause says why the commit did not come up, if the schedule or the policy is to repeat the run from
-	// a recovery point.
+	// FallbackCause says why the commit did not come up, if the run is repeated from a recovery point.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

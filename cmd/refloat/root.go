@@ -59,7 +59,7 @@ To start, run 'refloat demo', or 'refloat try' in a repository with manifests.
 
 Exit codes, the same for every command: 0 done; 1 failed, differs or no; 2 wrong usage or input;
 3 unknown: not everything could be checked; 4 timed out waiting, the run continues; 5 done, but
-the objective was missed.`
+the objective was missed, or a recovery point took the place of the commit.`
 	root.SilenceErrors = true
 	root.SilenceUsage = true
 	root.SetIn(env.In)

@@ -1,4 +1,4 @@
-# The scheduler creates runs for schedules and failover policies, and cancels runs that have not
+# The scheduler creates runs for schedules, failover policies and fallbacks, and cancels runs that have not
 # started. It reads as the planner, and has no rights on clusters.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -155,6 +155,8 @@ func TestImportOfAnExistingCluster(t *testing.T) {
 	imported := box.must(t, command...)
 	imported.says(t, 0, "✔ "+name)
 	applyByHand(t, "kubectl", strings.TrimPrefix(imported.stdout, "---\n"), name)
+	box.run(t, "rebuild", name, "--confirm", name).says(t, 1, "no drill has compared a copy with it")
+	box.must(t, "drill", name)
 	before := managed(t, "v1", "ConfigMap", name+"-network").GetUID()
 	assertVerified(t, parseReport(t, box.must(t, "rebuild", name, "--confirm", name, "-o", "json").stdout))
 	if after := managed(t, "v1", "ConfigMap", name+"-network").GetUID(); after == before || after == "" {

@@ -162,6 +162,7 @@ func TestKubeconfig(t *testing.T) {
 	otto.kubectl(name, false, "Forbidden", "get", "configmaps", "-n", "kube-system")
 	vera.says(0, "nothing would be lost", "loss", name)
 	vera.says(0, "", "verify", name) // the accounts of the users are not extra
+	forgeAccess(t, name, vera)
 	useRoles(t, name, password, vera, otto, adam)
 
 	otto.says(0, "", "teardown", name, "--confirm", name)
@@ -207,6 +208,19 @@ func TestKubeconfig(t *testing.T) {
 	check(t, managementClient(t).Delete(t.Context(), &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "metadata": map[string]any{"namespace": "default", "name": spare},
 	}}))
+}
+
+// forgeAccess creates a binding that looks like one of refloat kubeconfig, with a role that the plan gives to nobody.
+func forgeAccess(t *testing.T, name string, viewer *member) {
+	bindings := kubernetes.NewForConfigOrDie(workload(t, name)).RbacV1().ClusterRoleBindings()
+	forged, err := bindings.Create(t.Context(), &rbacv1.ClusterRoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Name: "refloat-user-bob.x", Labels: map[string]string{"refloat.dev/access": "true"}},
+		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},
+		Subjects:   []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: "kube-system", Name: "refloat-user-bob"}},
+	}, metav1.CreateOptions{})
+	check(t, err)
+	viewer.says(1, forged.Name, "verify", name)
+	check(t, bindings.Delete(t.Context(), forged.Name, metav1.DeleteOptions{}))
 }
 
 // useRoles runs the commands that messages recommend, with the least role that they are for.

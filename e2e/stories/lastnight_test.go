@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/rand"
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/yaml"
 
@@ -54,10 +55,13 @@ func TestLastNight(t *testing.T) {
 	s.step(t, "the scratch objects come back", scratchComesBack)
 }
 
+// largestValue fills a ConfigMap to its limit of 1 MiB, and hardly shrinks when it is compressed.
+var largestValue = rand.String(1<<20 - len("x"))
+
 // workByDay creates objects and labels a node, as a developer does.
 func workByDay(t *testing.T, s *story) {
 	kube, byHand := kubernetes.NewForConfigOrDie(workload(t, s.name)), metav1.CreateOptions{FieldManager: "kubectl-create"}
-	flags := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "debug-flags"}, Data: map[string]string{"x": "1"}}
+	flags := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "debug-flags"}, Data: map[string]string{"x": largestValue}}
 	_, err := kube.CoreV1().ConfigMaps("shop").Create(t.Context(), flags, byHand)
 	check(t, err)
 	key := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "payment"}, StringData: map[string]string{"key": secretCanary}}
@@ -77,7 +81,7 @@ func workByDay(t *testing.T, s *story) {
 func scratchComesBack(t *testing.T, s *story) {
 	printed := box.must(t, "loss", s.name, "--snapshot", "last", "-o", "yaml").stdout
 	if strings.Contains(printed, "resourceVersion") || strings.Contains(printed, "DaemonSet") {
-		t.Errorf("the output has more than a user would commit:\n%s", printed)
+		t.Errorf("the output has more than a user would commit:\n%.2000s", printed)
 	}
 	var list struct{ Items []*unstructured.Unstructured }
 	check(t, yaml.Unmarshal([]byte(printed), &list))
@@ -94,7 +98,7 @@ func scratchComesBack(t *testing.T, s *story) {
 	check(t, err)
 	key, err := kube.Secrets("shop").Get(t.Context(), "payment", metav1.GetOptions{})
 	check(t, err)
-	if len(scratch) != 2 || flags.Data["x"] != "1" || string(key.Data["key"]) != secretCanary {
-		t.Errorf("%d objects came back, the ConfigMap with %v", len(scratch), flags.Data)
+	if len(scratch) != 2 || flags.Data["x"] != largestValue || string(key.Data["key"]) != secretCanary {
+		t.Errorf("%d objects came back, the ConfigMap with %d bytes", len(scratch), len(flags.Data["x"]))
 	}
 }

@@ -46,6 +46,7 @@ func nightWithFlux(t *testing.T, names []string) {
 		imported.says(t, 0, "✔ "+name, "path: clusters/"+name, "Refloat suspends Kustomization default/fleet")
 		applyByHand(t, "kubectl", strings.TrimPrefix(imported.stdout, "---\n"), name)
 		patchByHand(t, managed(t, "refloat.dev/v1beta1", "RecoveryPlan", name), `{"metadata":{"labels":{"tier":"fluxed"}}}`)
+		box.must(t, "drill", name)
 	}
 	c := managementClient(t)
 	schedule := createSchedule(t, c, "fluxed", func(schedule *v1beta1.RecoverySchedule, next time.Time) {

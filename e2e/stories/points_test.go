@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -67,8 +68,8 @@ func TestMorningAlwaysComes(t *testing.T) {
 
 	box.must(t, "teardown", name, "--confirm", name)
 	bad := repo.commit(t, map[string]string{"state/kustomization.yaml": state + "resources: [payments.yaml]\n"})
-	box.run(t, "schedule", "wake", name).says(t, 1, "payments.yaml", "--last-verified")
-	box.run(t, "why", name).says(t, 0, "refloat rebuild morning --last-verified")
+	box.run(t, "schedule", "wake", name).says(t, 5, "succeeded from a recovery point", "payments.yaml")
+	box.must(t, "teardown", name, "--confirm", name)
 	box.run(t, "schedule", "wake", name, "--before", "2020-01-01T00:00:00Z").says(t, 1, "has no recovery point from before 2020")
 	fellBack(morning(t, name, 1)[0], "commit "+bad[:12]+" by test cannot be used", "payments.yaml")
 
@@ -123,6 +124,23 @@ func TestBadCommitInTheClusterPath(t *testing.T) {
 		t.Fatal(err)
 	}
 	box.must(t, "teardown", name, "--confirm", name)
+}
+
+// TestForgetACluster removes a cluster from the store, but only after its plan and its record are gone.
+func TestForgetACluster(t *testing.T) {
+	parallel(t)
+	const name = "forgotten"
+	repo := newRepository(t, map[string]string{"state/a.yaml": oneConfigMap})
+	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
+	box.must(t, "teardown", name, "--confirm", name)
+	forget := []string{
+		"cluster", "forget", name, "--confirm", name, "--store", filepath.Join(box.dir, "store"), "--store-key", filepath.Join(box.dir, "store.key"),
+	}
+	box.run(t, forget...).says(t, 1, "still exists")
+	deleteByHand(t, planAPI, "RecoveryPlan", name)
+	deleteByHand(t, planAPI, "ClusterRecord", name)
+	box.run(t, forget...).says(t, 0, "the store has forgotten cluster "+name)
+	box.run(t, forget...).says(t, 1, "the store has no recovery point")
 }
 
 // replaceController leaves the controller with nothing but its store, as in a new pod.

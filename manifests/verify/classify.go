@@ -47,6 +47,8 @@ type stray struct {
 	generation          int64
 	managers            []string
 	provisioner         string
+	// role is the kind and the name of the role of a binding.
+	role string
 	// owned is true if it has owners, which do not explain it.
 	owned bool
 	// digests are those of its guarded fields, and subjects are those of a binding.
@@ -81,6 +83,7 @@ func (c *classifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, 
 	}
 	if whole != nil && controllers[r.Kind] == nil {
 		s.provisioner, s.subjects = nested.String(whole.Object, "provisioner"), nested.Maps(whole.Object, "subjects")
+		s.role = nested.String(whole.Object, "roleRef", "kind") + "/" + nested.String(whole.Object, "roleRef", "name")
 		s.digests = digests(leavesOf(s.id.GroupKind(), whole.Object))
 	}
 	if c.Listing != nil && c.Listing.Read != nil {
@@ -179,14 +182,20 @@ func (c *classifier) sortOut() (extra []Finding, others []Group) {
 	})
 }
 
-// ofUser reports whether an object is labeled as the account of a user, or as a binding only for it. The
-// name of a binding is that of its account, a dot and more.
-func ofUser(s stray) bool {
+// UserRole returns the entry of Options.Expected that lets the accounts of users have a role, such as ClusterRole/view.
+// Without a namespace, they have it in the whole cluster.
+func UserRole(namespace, role string) manifests.ID {
+	return manifests.ID{Kind: "UserRole", Namespace: namespace, Name: role}
+}
+
+// ofUser reports whether an object is labeled as the account of a user, or as a binding of an expected role only for it.
+// The name of a binding is that of its account, a dot and more.
+func ofUser(s stray, wanted map[manifests.ID]bool) bool {
 	name, _, _ := strings.Cut(s.id.Name, ".")
 	if s.labels[keys.LabelAccess] == "" || !strings.HasPrefix(name, manifests.UserAccountPrefix) {
 		return false
 	}
-	if s.id.Group == rbacv1.GroupName && strings.HasSuffix(s.id.Kind, "RoleBinding") {
+	if s.id.Group == rbacv1.GroupName && wanted[UserRole(s.id.Namespace, s.role)] {
 		s.id = manifests.NewID(index.ServiceAccount, metav1.NamespaceSystem, name)
 	}
 	return s.id.Kind == "ServiceAccount" && ofRefloat(s)
@@ -279,7 +288,7 @@ func classify(s stray, makers *makers, wanted map[manifests.ID]bool) (Class, str
 		return Expected, BootstrapSecretByLabel
 	case ofRefloat(s) && (wanted[s.id] || slices.Contains(accounts, accountOf(s.id))):
 		return Expected, ownAccess
-	case ofUser(s):
+	case ofUser(s, wanted):
 		return Expected, "the access of a user, from refloat kubeconfig"
 	case wanted[Klusterlet()] && ofKlusterlet(s):
 		return Expected, "the agent of the hub"

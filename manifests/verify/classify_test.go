@@ -36,6 +36,8 @@ func bound(account string) func(*stray) {
 	}
 }
 
+func role(name string) func(*stray) { return func(s *stray) { s.role = name } }
+
 func annotation(pairs ...string) func(*stray) {
 	return func(s *stray) { s.annotations = pairsOf(pairs) }
 }
@@ -67,8 +69,11 @@ var corpus = []situation{
 	one("access by label", "ClusterRoleBinding.rbac.authorization.k8s.io refloat:applier", Expected, label(keys.LabelAccess, "true")),
 	one("account of a user", "ServiceAccount kube-system/refloat-user-a", Expected, label(keys.LabelAccess, "true")),
 	one("account of a user elsewhere", "ServiceAccount shop/refloat-user-a", Extra, label(keys.LabelAccess, "true"), by("kubectl")),
-	one("binding of a user", "RoleBinding"+rbac+"shop/refloat-user-a.1", Expected, label(keys.LabelAccess, "true"), bound("refloat-user-a")),
-	one("binding of a user for another", "RoleBinding"+rbac+"shop/refloat-user-a.1", Extra, label(keys.LabelAccess, "true"), bound("default")),
+	one("binding of a user", "RoleBinding"+rbac+"shop/refloat-user-a.1", Expected, label(keys.LabelAccess, "true"), bound("refloat-user-a"), role("ClusterRole/view")),
+	one("another role of a user", "RoleBinding"+rbac+"shop/refloat-user-a.1", Extra, label(keys.LabelAccess, "true"), bound("refloat-user-a"), role("ClusterRole/admin")),
+	one("a Role of that name", "RoleBinding"+rbac+"shop/refloat-user-a.1", Extra, label(keys.LabelAccess, "true"), bound("refloat-user-a"), role("Role/view")),
+	one("the role in all namespaces", "ClusterRoleBinding"+rbac+"refloat-user-a.1", Extra, label(keys.LabelAccess, "true"), bound("refloat-user-a"), role("ClusterRole/view")),
+	one("binding of a user for another", "RoleBinding"+rbac+"shop/refloat-user-a.1", Extra, label(keys.LabelAccess, "true"), bound("default"), role("ClusterRole/view")),
 	one("label of an access on what is none", "Secret shop/x", Extra, label(keys.LabelAccess, "true")),
 	one("bootstrap Secret by label", "Secret shop/x", Expected, label(keys.LabelBootstrapSecret, "true")),
 
@@ -163,7 +168,7 @@ func TestClassifyCorpus(t *testing.T) {
 		"Certificate.cert-manager.io shop/web", "Kustomization." + flux + " flux-system/apps", "Application.argoproj.io argocd/guestbook"} {
 		known[id(s)] = true
 	}
-	wanted := map[manifests.ID]bool{id("Secret shop/bootstrap"): true}
+	wanted := map[manifests.ID]bool{UserRole("shop", "ClusterRole/view"): true, id("Secret shop/bootstrap"): true}
 	var called, are, both float64
 	for _, s := range corpus {
 		got, reason := classify(s.stray, newMakers(nil, known, nil), wanted)

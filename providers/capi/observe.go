@@ -39,6 +39,8 @@ type Observation struct {
 	Foreign *ForeignError
 	// Plan is the plan that the Cluster names, or "".
 	Plan string
+	// Built is true if Refloat created the Cluster.
+	Built bool
 	// Adopted is true if a user allowed Refloat to delete the Cluster.
 	Adopted bool
 	// Owner is the Flux or Argo CD object that the labels of the Cluster name, if any.
@@ -89,6 +91,7 @@ func (c *Clusters) Observe(ctx context.Context, namespace, name string) (Observa
 		Generation:  cluster.Generation,
 		Stamp:       stamp,
 		Plan:        cluster.Annotations[keys.AnnotationPlan],
+		Built:       hasKey(cluster.Annotations, keys.AnnotationObjects),
 		Adopted:     adopted(cluster),
 		Owner:       owners.Of(cluster),
 		Active:      cluster.Annotations[keys.AnnotationActive] == "true",

@@ -89,7 +89,7 @@ func list() []line {
 		{name: checkRecoveryPoint, do: recordKnowsTheStore, in: deletions | drills | failovers | secondLook | plans},
 
 		{name: checkSecrets, do: credentialsExist, in: forecasts},
-		{name: "BootstrapSecrets", do: bootstrapSecretsExist, in: starts | secondLook | plans},
+		{name: "BootstrapSecrets", do: ofCommit(bootstrapSecretsExist), in: starts | secondLook | plans},
 		{name: checkSecrets, do: signingKeyExists, in: starts | secondLook | plans},
 
 		{name: verdict.CheckGit, do: provePromotion, in: starts | retries | plans, limit: renderLimit},
@@ -155,6 +155,8 @@ func list() []line {
 		{do: findConsequences, in: deletions | failovers},
 		{do: noBlockers, in: deletions | failovers}, // late, because blockers do not protect a dead cluster
 		{do: noBlockersAgain, in: secondLook},
+		{do: drilledFirst, in: deletions | failovers},
+		{name: "LastDrill", do: drillIsDue, in: plans, needs: management},
 		{do: snapshotStored, in: deletions | failovers | secondLook}, // after all refusals, so that these use no space
 		{name: "Hubs", do: hubsLetGo, in: forecasts, needs: management, limit: 2 * time.Minute},
 

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
@@ -26,6 +28,8 @@ type PlanLoss struct {
 	Plan *v1beta1.RecoveryPlan
 	// Rendered are the manifests that the plan refers to now.
 	Rendered *engine.Rendered
+	// ClusterUID identifies the Cluster that was read.
+	ClusterUID types.UID
 }
 
 // PreviewLoss compares the plan's live cluster with the manifests that the plan refers to now. It
@@ -38,9 +42,9 @@ func withoutStore(a *access.Access, e engine.Engine) *Checker {
 	return &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}}
 }
 
-// Census returns what runs in the living cluster of a drill's plan. It changes nothing, and reads the commit or the recovery
+// Living reads the living cluster of a drill's plan. It changes nothing, and reads the commit or the recovery
 // point that the drill has pinned. Without a cluster, the error is ErrNothingToLose.
-func (c *Checker) Census(ctx context.Context, drill *v1beta1.RecoveryRun) (loss.Census, error) {
+func (c *Checker) Living(ctx context.Context, drill *v1beta1.RecoveryRun) (*PlanLoss, error) {
 	scope := recovery.ScopeOf(drill)
 	plan, err := access.RequirePlan(ctx, c.Reader, scope.Namespace, scope.Plan)
 	if err != nil {
@@ -55,11 +59,7 @@ func (c *Checker) Census(ctx context.Context, drill *v1beta1.RecoveryRun) (loss.
 	// A drill writes nothing to this cluster, not even the accounts for reading it.
 	withoutAccounts := *c.Access
 	withoutAccounts.AssumeRole = nil
-	living, err := withoutStore(&withoutAccounts, c.Engine).lossOfPlan(ctx, plan, m)
-	if err != nil {
-		return nil, err
-	}
-	return living.Census, nil
+	return withoutStore(&withoutAccounts, c.Engine).lossOfPlan(ctx, plan, m)
 }
 
 // asItRuns warns about the living cluster: what would stop its teardown, and what the next cluster may not get right. It
@@ -105,5 +105,5 @@ func (c *Checker) lossOfPlan(ctx context.Context, plan *v1beta1.RecoveryPlan, m 
 	if found.Preview == nil {
 		return nil, fmt.Errorf("Cluster %s: %s", obs.Incarnation, cmp.Or(found.Unreadable, "it never started"))
 	}
-	return &PlanLoss{Preview: found.Preview, Plan: plan, Rendered: m.Rendered}, nil
+	return &PlanLoss{Preview: found.Preview, Plan: plan, Rendered: m.Rendered, ClusterUID: obs.UID}, nil
 }

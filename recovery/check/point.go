@@ -41,7 +41,7 @@ func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*S
 	switch {
 	case c.Renderer.Points == nil:
 		return s, err
-	case recovery.MayFallBack(run):
+	case recovery.MayFallBack(run) && s.unusableCommit(err) != nil && pointMayDecide(ctx, s):
 		return c.fallBack(ctx, run, s, err)
 	case recovery.IntentOf(run).Automated(), run.Spec.Operation == v1beta1.OperationTeardown:
 	case (s.badCommit || s.silent) && s.hasPoint(ctx):
@@ -54,8 +54,11 @@ func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*S
 func leaveTimeForPoint(ctx context.Context, s *Subject) (context.Context, context.CancelFunc) {
 	run := s.run
 	deadline := recovery.Deadline(run)
-	pointPossible := !deadline.IsZero() && s.Renderer.Points != nil && run.Status.Pinned.Point == ""
-	if !pointPossible || !recovery.MayFallBack(run) || !s.hasPoint(ctx) {
+	if deadline.IsZero() || s.Renderer.Points == nil || run.Status.Pinned.Point != "" || !recovery.MayFallBack(run) {
+		return context.WithCancel(ctx)
+	}
+	replacesWorking := run.Spec.Operation != v1beta1.OperationTeardown && onlyFailedCluster(ctx, s) != nil
+	if replacesWorking || !s.hasPoint(ctx) {
 		return context.WithCancel(ctx)
 	}
 	return context.WithTimeout(ctx, deadline.Sub(s.Clock.Now())/2)
@@ -134,7 +137,7 @@ func (c *Checker) checkRepetition(ctx context.Context, run *v1beta1.RecoveryRun,
 	return s, err
 }
 
-// onlyOpenFailover keeps a policy from starting a new failover after a user has completed or undone the failed one.
+// onlyOpenFailover keeps a repetition from starting a new failover after a user has completed or undone the failed one.
 func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	pending, err := c.Active.Unfinished(ctx, run)
 	if err != nil || pending.Stage == v1beta1.StageCommitFailed {
@@ -144,7 +147,7 @@ func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1beta1.RecoveryRun
 		"the run was to complete a failover from a recovery point, but another run has continued or undone that failover; nothing was changed")
 }
 
-// onlyFailedCluster keeps a schedule or a policy from replacing a cluster that may work with an older one.
+// onlyFailedCluster keeps a fallback from replacing a cluster that may work with an older one.
 func onlyFailedCluster(ctx context.Context, s *Subject) error {
 	if recovery.IntentOf(s.run).Dead() || !s.previousExists() {
 		return nil
@@ -154,7 +157,7 @@ func onlyFailedCluster(ctx context.Context, s *Subject) error {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonClusterExists,
-		"Cluster %s/%s was not left by a failed rebuild, so only a user can replace it from a recovery point; nothing was deleted",
+		"Cluster %s/%s was not left by a failed rebuild, so only a user who chooses a recovery point can replace it; nothing was deleted",
 		s.run.Namespace, s.Previous.Name)
 }
 
@@ -162,9 +165,6 @@ func onlyFailedCluster(ctx context.Context, s *Subject) error {
 // current commit. Otherwise it returns the current one.
 func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, current *Subject, failed error) (*Subject, error) {
 	skipped := current.unusableCommit(failed)
-	if skipped == nil || !pointMayDecide(ctx, current) {
-		return current, failed
-	}
 	s, err := c.checkLastPoint(ctx, run, skipped)
 	switch {
 	case err == nil && s.isBetterThan(current, failed):
@@ -300,7 +300,10 @@ func (s *Subject) fallbackFrom(ctx context.Context) v1beta1.Phase {
 		}
 		return point.Entry{}, false
 	}
-	if _, ok := next(m.RebuildDigest); !ok {
+	e, ok := next(m.RebuildDigest)
+	// A user can give the same manifests their second try on the same cluster, with refloat run retry.
+	canRetry := !recovery.IntentOf(run).Automated() && run.Status.Pinned.Point == "" && e.Digest == m.RebuildDigest
+	if !ok || canRetry {
 		return ""
 	}
 	// A failover continues on the cluster that it has created.

@@ -17,9 +17,12 @@ func credentialsExist(ctx context.Context, s *Subject) []Finding {
 // bootstrapSecretsExist checks each Secret that Git cannot hold.
 func bootstrapSecretsExist(ctx context.Context, s *Subject) (found []Finding) {
 	for i := range s.scope().Spec.BootstrapSecrets {
-		if _, err := s.BootstrapSecretAt(ctx, s.scope(), i); err != nil {
+		secret, err := s.BootstrapSecretAt(ctx, s.scope(), i)
+		if err != nil {
 			s.blind = true
 			found = append(found, failure(err)...)
+		} else if secret.Secret.UID == "" { // a point keeps no UID
+			s.Warnings = append(s.Warnings, "Secret "+secret.Secret.Name+" does not exist, so the run uses its copy in the recovery point")
 		}
 	}
 	return found

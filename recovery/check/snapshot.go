@@ -33,9 +33,9 @@ func snapshotStored(ctx context.Context, s *Subject) []Finding {
 	if _, ok := errors.AsType[access.RecordError](err); ok || ctx.Err() != nil {
 		return failure(err) // the preflight tries again
 	}
-	// Users may have worked in a cluster that a failed run has left.
-	inUse := s.atStake().Protected(s.run) || preview.Count() > 0 && !recovery.Repeats(s.run)
-	if inUse && s.scope().Intent.Graceful() && !s.scope().IgnoresLoss {
+	// Users may have worked in a cluster that a failed run left some time ago.
+	inUse := s.atStake().Protected(s.run) || preview.Count() > 0
+	if inUse && !s.Loss.HalfBuilt(s.run) && s.scope().Intent.Graceful() && !s.scope().IgnoresLoss {
 		fault := recovery.Faultf(v1beta1.ReasonUnrecoverable, "Cluster %s was not deleted, because its snapshot was not stored: %v",
 			s.Previous.Name, err)
 		return failure(fault.WithRemedy("repair the store, or delete the cluster anyway with --override loss --reason …"))

@@ -3,6 +3,7 @@ package consent
 import (
 	"crypto/sha256"
 	"encoding/base64"
+	"encoding/json"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -165,6 +166,13 @@ func unexpected(o recovery.Observation) *recovery.Decision {
 // manifests. Users who react to the same alarm do so within the hour.
 const momentAgo = time.Hour
 
+// PlanDigest returns RebuiltCluster.PlanDigest. Unlike a generation, it survives a rename of the plan.
+func PlanDigest(plan v1beta1.RecoveryPlanSpec) string {
+	plan.Teardown = v1beta1.TeardownPolicy{}
+	encoded, _ := json.Marshal(plan) // it was decoded from JSON
+	return text.Digest(encoded)
+}
+
 // JustRebuilt refuses to replace a healthy cluster that was just rebuilt from the same commit or
 // the same manifests. previous has no kube-system UID if the cluster did not answer: a dead cluster
 // may always be rebuilt. A scheduled run may repeat another one.
@@ -181,10 +189,7 @@ func JustRebuilt(
 	if last == nil {
 		return nil
 	}
-	changed := last.Commit != commit && last.Digest != digest || last.PlanGeneration != pinned.PlanGeneration
-	if last.PlanUID != pinned.PlanUID { // the generations of a renamed plan start again
-		changed = last.Digest != digest
-	}
+	changed := last.Commit != commit && last.Digest != digest || last.PlanDigest != PlanDigest(pinned.Plan)
 	bothScheduled := last.Scheduled && run.Spec.Schedule != nil
 	if changed || bothScheduled || now.Sub(last.At.Time) >= momentAgo {
 		return nil

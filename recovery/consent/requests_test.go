@@ -110,9 +110,9 @@ func TestJustRebuilt(t *testing.T) {
 		"on request":                           {change: func(g *given) { g.run.Spec.Rebuild.Again = true }},
 		"another commit":                       {change: func(g *given) { g.commit, g.digest = "b", "new" }},
 		"another commit, the same manifests":   {change: func(g *given) { g.commit = "b" }, refused: true},
-		"another generation of the plan":       {change: func(g *given) { g.run.Status.Pinned.PlanGeneration = 2 }},
-		"a renamed plan":                       {change: func(g *given) { g.last.PlanUID, g.last.PlanGeneration = "old", 7 }, refused: true},
-		"renamed, with other manifests":        {change: func(g *given) { g.last.PlanUID, g.digest = "old", "new" }},
+		"a changed plan":                       {change: func(g *given) { g.run.Status.Pinned.Plan.Cluster.Path = "other" }},
+		"other teardown rules":                 {change: func(g *given) { g.run.Status.Pinned.Plan.Teardown.Policy = v1beta1.TeardownNeedsApproval }, refused: true},
+		"a renamed plan":                       {change: func(g *given) { g.run.Status.Pinned.PlanUID, g.run.Status.Pinned.PlanGeneration = "new", 7 }, refused: true},
 		"another cluster since":                {change: func(g *given) { g.previous.UID = "other" }},
 		"the cluster does not answer":          {change: func(g *given) { g.previous.KubeSystemUID = "" }},
 		"the cluster is gone":                  {change: func(g *given) { g.previous = nil }},
@@ -124,7 +124,7 @@ func TestJustRebuilt(t *testing.T) {
 	} {
 		g := given{
 			run:      aRequest("second", "2", v1beta1.OperationRebuild),
-			last:     &v1beta1.RebuiltCluster{Commit: "a", Digest: "old", PlanGeneration: 1, At: metav1.NewTime(now.Add(-time.Minute))},
+			last:     &v1beta1.RebuiltCluster{Commit: "a", Digest: "old", PlanDigest: PlanDigest(v1beta1.RecoveryPlanSpec{}), At: metav1.NewTime(now.Add(-time.Minute))},
 			previous: &v1beta1.Incarnation{Name: "dev", UID: "c", KubeSystemUID: "k"}, commit: "a", digest: "old",
 		}
 		g.run.Status.Pinned = &v1beta1.PinnedInputs{PlanGeneration: 1}

@@ -208,7 +208,7 @@ func TestFailedCommitFollowsARenamedCluster(t *testing.T) {
 	if !blocked() {
 		t.Error("the new name hides the failure")
 	}
-	if run := w.succeeds(w.start("up", v1beta1.OperationRebuild, nil)); len(run.Status.Blockers) == 0 || blocked() {
+	if run := w.succeeds(w.start("up", v1beta1.OperationRebuild, despiteBlockers)); len(run.Status.Blockers) == 0 || blocked() {
 		t.Errorf("the run had the blockers %+v, and has to remove them", run.Status.Blockers)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -148,11 +149,15 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 	if at.IsZero() {
 		at = o.Now // there is no report: the run was deleted, or the report could not be stored
 	}
+	cause, err := r.fallBack(ctx, o.Run)
+	if err != nil {
+		return err
+	}
 	var finished *v1beta1.RecoveryRun
-	err := r.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
+	err = r.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		run.Status.ReportBytes = o.Report.Bytes
 		recovery.RecordFinish(run, at)
-		run.Status.FallbackCause = recovery.FallbackCause(run)
+		run.Status.FallbackCause = cause
 		if archive, none := action.ResultOf[archived](r.Env, run, recovery.JobArchive); none == nil {
 			recovery.RecordArchived(run, archive.err, at)
 		} else if run.DeletionTimestamp == nil && !o.Report.Final {
@@ -164,4 +169,28 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 		r.Event(o.Run, v1beta1.ReasonSucceeded, "%s of plan %s", o.Run.Spec.Operation, o.Run.Spec.PlanRef.Name)
 	}
 	return err
+}
+
+// fallBack returns the FallbackCause of a run that is about to finish. Schedules and policies repeat their own runs. The
+// repetition for a user is created here, so that it does not depend on a command that is still waiting.
+func (r *Reconciler) fallBack(ctx context.Context, run *v1beta1.RecoveryRun) (cause string, err error) {
+	run = run.DeepCopy()
+	run.Status.FallbackCause = recovery.FallbackCause(run)
+	name := recovery.RepeatedAs(run)
+	if name == "" {
+		return run.Status.FallbackCause, nil
+	}
+	if run.DeletionTimestamp != nil || run.Spec.Cancel != nil {
+		return "", nil
+	}
+	next := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: name}, Spec: recovery.Repetition(run)}
+	err = r.scheduler.Create(ctx, next)
+	if apierrors.IsForbidden(err) || apierrors.IsInvalid(err) { // the run must still end, and release its lock
+		r.Event(run, v1beta1.ReasonWarning, "the run is not repeated from a recovery point: %v", err)
+		return "", nil
+	}
+	if client.IgnoreAlreadyExists(err) != nil {
+		return "", fmt.Errorf("create run %s: %w", name, err)
+	}
+	return run.Status.FallbackCause, nil
 }

@@ -63,9 +63,9 @@ type Options struct {
 	System string
 	// Demand is the approval that every deletion needs; nil if the plans decide.
 	Demand *recovery.Demand
-	// Applier and Destroyer are the credentials for creating and deleting clusters; nil means the
-	// manager's own, which read and record.
-	Applier, Destroyer *rest.Config
+	// Applier and Destroyer are the credentials for creating and deleting clusters, and Scheduler those for creating
+	// runs; nil means the manager's own, which read and record.
+	Applier, Destroyer, Scheduler *rest.Config
 }
 
 func (o Options) withDefaults() Options {

@@ -111,6 +111,10 @@ func (w *storing) scheduled(s *v1beta1.RecoveryRunSpec) {
 
 func lastVerified(s *v1beta1.RecoveryRunSpec) { s.Point = &v1beta1.PointSelector{} }
 
+func despiteBlockers(s *v1beta1.RecoveryRunSpec) {
+	s.Overrides, s.Reason, s.RequestedBy = []v1beta1.Override{v1beta1.OverrideUnrecoverable}, "it works now", "ada"
+}
+
 // verifiedAndDown verifies the good commit and deletes the cluster.
 func (w *storing) verifiedAndDown() {
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
@@ -279,7 +283,7 @@ func TestFallback(t *testing.T) {
 		name := w.start("run", v1beta1.OperationRebuild, w.scheduled)
 		w.retries(name)
 		w.clock.Step(time.Minute)
-		if p := w.fallsBack(name, "cannot be fetched").Status.Pinned; p.Ref == "commit" {
+		if p := w.fallsBack(name, "cannot be read").Status.Pinned; p.Ref == "commit" {
 			t.Errorf("the run pinned %+v", p)
 		}
 	})
@@ -301,12 +305,6 @@ func TestFallback(t *testing.T) {
 		w.engine.applyErr = nil
 		w.succeeds(w.start("by-hand", v1beta1.OperationRebuild, nil))
 		w.failsWith(w.start("too-late", v1beta1.OperationRebuild, repeat), v1beta1.ReasonClusterExists)
-	})
-	t.Run("a user does not", func(t *testing.T) {
-		w := newStoring(t, nil)
-		w.verifiedAndDown()
-		w.breakCommit()
-		w.failsWith(w.start("run", v1beta1.OperationRebuild, nil), v1beta1.ReasonStateInvalid, "--last-verified")
 	})
 	t.Run("a plan turns it off", func(t *testing.T) {
 		w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Source.Fallback = v1beta1.FallbackNever })

@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -32,6 +33,8 @@ type Reconciler struct {
 	actions map[recovery.Action]action.Func
 	jobs    map[recovery.Job]action.Job
 	claims  *work.Claims
+	// scheduler can create runs.
+	scheduler client.Writer
 
 	observer   *observe.Observer
 	checker    *check.Checker

@@ -33,12 +33,10 @@ import (
 	"github.com/refloat-dev/refloat/schedules"
 )
 
-var sequences = flag.String("sequences", "", "number of new random sequences of TestWhatPeopleDo; the default is always the same 10")
+var sequences = flag.String("sequences", "", "number of new random sequences of TestWhatPeopleDo and TestMornings; the default is always the same 10")
 
-// TestWhatPeopleDo makes random sequences of ordinary actions and mistakes with the real reconciler. It
-// knows no fault. It judges the deletions that the API server saw by what the users did, and shrinks a
-// sequence that breaks a rule to a few steps.
-func TestWhatPeopleDo(t *testing.T) {
+// search checks a property with that many sequences.
+func search(t *testing.T, property func(*rapid.T)) {
 	seed := flag.Lookup("rapid.seed").Value.String()
 	if *sequences == "" && seed == "0" {
 		seed = "1" // otherwise, a rare old fault would fail the tests of an unrelated change
@@ -46,7 +44,14 @@ func TestWhatPeopleDo(t *testing.T) {
 	if err := errors.Join(flag.Set("rapid.checks", cmp.Or(*sequences, "10")), flag.Set("rapid.seed", seed), flag.Set("rapid.nofailfile", "true")); err != nil {
 		t.Fatal(err)
 	}
-	rapid.Check(t, func(r *rapid.T) {
+	rapid.Check(t, property)
+}
+
+// TestWhatPeopleDo makes random sequences of ordinary actions and mistakes with the real reconciler. It
+// knows no fault. It judges the deletions that the API server saw by what the users did, and shrinks a
+// sequence that breaks a rule to a few steps.
+func TestWhatPeopleDo(t *testing.T) {
+	search(t, func(r *rapid.T) {
 		// The steps are drawn first, so that each can be removed without changing the others. They come
 		// in parts, because most slices are short.
 		steps := slices.Clone(rapid.SampledFrom(openings).Draw(r, "opening"))
@@ -474,9 +479,9 @@ func newTeam(tb testing.TB) *team {
 	return t
 }
 
-func (t *team) get(name string, o client.Object) bool {
-	err := t.store.Store.Get(t.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, o)
-	t.must(client.IgnoreNotFound(err))
+func (w *world) get(name string, o client.Object) bool {
+	err := w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, o)
+	w.must(client.IgnoreNotFound(err))
 	return err == nil
 }
 
@@ -733,26 +738,34 @@ func (t *team) aboutTheRequest(plan *v1beta1.RecoveryPlan, run *v1beta1.Recovery
 	return slices.Contains(refusalsOfRequests, reason) || reason == "TimedOut" && cluster != nil && t.lost[cluster.UID]
 }
 
-// drive creates the run and advances the clock while the run waits.
+// drive creates the run and drives it to its end.
 func (t *team) drive(file *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	t.must(t.store.Store.Create(t.t.Context(), file.DeepCopy()))
-	version, pause := "", time.Minute
-	for n := 1; n < 200; n++ {
+	return t.driveToEnd(file.Name, func(n int) {
 		if n == t.cancelAfter {
 			t.revise(file.Name, func(spec *v1beta1.RecoveryRunSpec) { spec.Cancel = &v1beta1.Cancellation{Reason: "a mistake"} })
 		}
-		t.step(file.Name)
-		run := t.run(file.Name)
+	})
+}
+
+// driveToEnd advances the clock while a run waits. It calls before with the number of each step.
+func (w *world) driveToEnd(name string, before func(n int)) *v1beta1.RecoveryRun {
+	version, pause := "", time.Minute
+	for n := 1; n < 200; n++ {
+		before(n)
+		w.step(name)
+		run := w.run(name)
 		if run.Status.FinishedAt != nil && len(run.Finalizers) == 0 {
 			return run
 		}
 		if run.ResourceVersion == version {
-			t.clock.Step(pause)
+			w.clock.Step(pause)
 			pause = min(4*pause, 24*time.Hour)
 		}
 		version = run.ResourceVersion
 	}
-	t.t.Fatalf("%s of plan %s does not end: %+v", file.Spec.Operation, file.Spec.PlanRef.Name, t.run(file.Name).Status.Waiting)
+	run := w.run(name)
+	w.t.Fatalf("%s of plan %s does not end: %+v", run.Spec.Operation, run.Spec.PlanRef.Name, run.Status.Waiting)
 	return nil
 }
 

@@ -78,13 +78,13 @@ func (t *team) renewSecret(name string) {
 }
 
 // hostOf returns the address of a cluster's API server; empty if it has none.
-func (t *team) hostOf(cluster string) string {
+func (w *world) hostOf(cluster string) string {
 	kubeconfig := &corev1.Secret{}
-	if !t.get(cluster+"-kubeconfig", kubeconfig) {
+	if !w.get(cluster+"-kubeconfig", kubeconfig) {
 		return ""
 	}
 	config, err := clientcmd.Load(kubeconfig.Data["value"])
-	t.must(err)
+	w.must(err)
 	return config.Clusters[config.Contexts[config.CurrentContext].Cluster].Server
 }
 

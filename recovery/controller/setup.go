@@ -58,6 +58,9 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		return err
 	}
 	r := newReconciler(mgr.GetClient(), clusters.Reader, clusters, o, mgr.GetEventRecorder("refloat"), func(work func()) { go work() }, notify)
+	if r.scheduler, err = direct(mgr, o.Scheduler); err != nil {
+		return err
+	}
 	r.AssumeRole = clusters.Workloads().AssumeRoleWith
 	stop := manager.RunnableFunc(func(ctx context.Context) error {
 		<-ctx.Done()
@@ -205,14 +208,16 @@ func newReconciler(
 	env.Points = point.Keeper{Access: a, Points: o.Points}
 	env.Points.Warn = func(run *v1beta1.RecoveryRun, message string) { env.Event(run, v1beta1.ReasonWarning, "%s", message) }
 	env.Renderer = &rendering.Renderer{Keeper: env.Points, Engine: o.Engine, AlwaysDrill: o.Partial}
+	a.SavedSecrets = env.Renderer.SavedSecrets
 	r := &Reconciler{
-		Env:     env,
-		actions: map[recovery.Action]action.Func{},
-		jobs:    map[recovery.Job]action.Job{},
-		claims:  work.NewClaims(),
-		locks:   &record.Locks{Access: a, Notify: notify},
-		budgets: &budget.Budgets{Access: a},
-		active:  &record.Records{Access: a},
+		Env:       env,
+		scheduler: c,
+		actions:   map[recovery.Action]action.Func{},
+		jobs:      map[recovery.Job]action.Job{},
+		claims:    work.NewClaims(),
+		locks:     &record.Locks{Access: a, Notify: notify},
+		budgets:   &budget.Budgets{Access: a},
+		active:    &record.Records{Access: a},
 	}
 	calls := newCallers(env, o.Post)
 	r.observer = &observe.Observer{

@@ -11,8 +11,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/store"
@@ -147,6 +149,26 @@ func TestDeadClusterIsReplacedWithoutASnapshot(t *testing.T) {
 	w.store.Workload(w.uid("dev")).Stop()
 	run := w.succeeds(w.start("again", v1beta1.OperationRebuild, asDead))
 	w.wantAsBefore(run, metav1.ConditionUnknown, "there is no snapshot")
+}
+
+func TestClusterDiesDuringTheSnapshot(t *testing.T) {
+	w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Disposable = v1beta1.DisposableObjects })
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	old := w.store.Workload(w.uid("dev"))
+	w.engine.onLook = func() {
+		old.SetDown(true)
+		w.engine.lossErr = errors.New("unexpected EOF")
+	}
+	night := w.driveToEnd(w.start("night", v1beta1.OperationTeardown, w.scheduled), func(int) {})
+	if f := night.Status.Failure; f == nil || f.Reason != v1beta1.ReasonLossUnknown || len(w.deletes) > 0 {
+		t.Fatalf("the cluster may only be cut off, and the teardown has the failure %+v", f)
+	}
+	w.engine.onLook, w.engine.lossErr = nil, nil
+	var said strings.Builder
+	w.must(w.report(w.succeeds(w.start("again", v1beta1.OperationRebuild, asDead))).WriteText(&said))
+	if !strings.Contains(said.String(), "there is no snapshot") || !strings.Contains(said.String(), "it does not answer") {
+		t.Errorf("the report says:\n%s", &said)
+	}
 }
 
 func (w *world) wantAsBefore(run *v1beta1.RecoveryRun, status metav1.ConditionStatus, says string) {
@@ -284,4 +306,72 @@ func TestForget(t *testing.T) {
 	w.must(err)
 	w.must(point.Forget(t.Context(), points, old.ID))
 	refused("the store has no recovery point")
+}
+
+// imported creates a cluster as another tool would have, and hands it over to the plan.
+func (w *storing) imported() {
+	w.existing(earlier)
+	w.edit("dev", func(c *clusterv1.Cluster) {
+		c.Annotations = map[string]string{keys.AnnotationAdopt: string(c.UID), keys.AnnotationPlan: "plan"}
+	})
+	w.engine.loss = running()
+}
+
+func TestFirstDeletionNeedsADrill(t *testing.T) {
+	const problem = "Refloat did not create Cluster dev, and no drill has compared a copy with it"
+	refused := func(w *storing, name string, operation v1beta1.Operation) {
+		w.t.Helper()
+		if findings := w.checked("plan").Findings; !strings.Contains(fmt.Sprint(findings), problem) {
+			w.t.Errorf("refloat check finds only %v", findings)
+		}
+		w.failsWith(w.start(name, operation, nil), v1beta1.ReasonUnrecoverable, problem)
+	}
+	t.Run("which lets the night pass", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.imported()
+		refused(w, "teardown", v1beta1.OperationTeardown)
+		refused(w, "rebuild", v1beta1.OperationRebuild)
+		w.wantAsBefore(w.succeeds(w.start("drill", v1beta1.OperationDrill, nil)), metav1.ConditionTrue, "all that runs in Cluster dev")
+		w.deleteFinishedRuns()
+		if findings := w.checked("plan").Findings; strings.Contains(fmt.Sprint(findings), problem) {
+			t.Errorf("refloat check still finds %v", findings)
+		}
+		w.succeeds(w.start("night", v1beta1.OperationTeardown, w.scheduled))
+	})
+	t.Run("of this very cluster", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.imported()
+		w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
+		w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+		w.succeeds(w.start("drill-at-night", v1beta1.OperationDrill, nil))
+		w.imported()
+		refused(w, "next-night", v1beta1.OperationTeardown)
+	})
+	t.Run("that could read it", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.imported()
+		w.engine.lossErr = errors.New("too many requests")
+		w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
+		w.engine.lossErr = nil
+		refused(w, "night", v1beta1.OperationTeardown)
+	})
+	t.Run("also in a graceful failover", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.standby()
+		w.imported()
+		w.failsWith(w.start("over", v1beta1.OperationFailover, func(s *v1beta1.RecoveryRunSpec) {
+			s.Failover, s.Expect.State = takesOver(s.Operation), v1beta1.ExpectAlive
+		}), v1beta1.ReasonUnrecoverable, problem)
+	})
+	t.Run("or the override", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.imported()
+		w.succeeds(w.start("night", v1beta1.OperationTeardown, despiteBlockers))
+	})
+	t.Run("unless the cluster is dead", func(t *testing.T) {
+		w := newStoring(t, ignoresLoss)
+		w.imported()
+		_, name := w.outage(v1beta1.FailoverPolicySpec{Mode: v1beta1.FailoverAutomatic})
+		w.succeeds(name)
+	})
 }

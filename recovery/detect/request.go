@@ -9,6 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // RunFor returns the run for the current outage, with the evidence.
@@ -45,20 +46,10 @@ func RunFor(o Observation, plan *v1beta1.RecoveryPlan, reason string) *v1beta1.R
 // RepetitionOf returns the run that uses a recovery point in the place of a failed one. If either the policy or
 // the failed run needs an approval, it needs one of its own.
 func RepetitionOf(o Observation, reason string) *v1beta1.RecoveryRun {
-	policy, failed := o.Policy, o.Failed
-	outage, first := policy.Status.LastOutage(), failed.Spec.DeepCopy()
-	proposal := first.Proposal
-	proposal.NeedsApproval = proposal.NeedsApproval || !o.Automatic()
-	if first.Operation == v1beta1.OperationRebuild {
-		first.Expect.ClusterUID = failed.Status.Target.UID
-	}
-	return &v1beta1.RecoveryRun{
-		ObjectMeta: nextRun(policy, outage, first.PlanRef.Name),
-		Spec: v1beta1.RecoveryRunSpec{
-			PlanRef: first.PlanRef, Operation: first.Operation, Expect: first.Expect, Failover: first.Failover,
-			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason), Proposal: proposal, Skipped: failed.Status.FallbackDue(),
-		},
-	}
+	policy, spec := o.Policy, recovery.Repetition(o.Failed)
+	spec.Proposal.NeedsApproval = spec.Proposal.NeedsApproval || !o.Automatic()
+	spec.Reason = Clip("FailoverPolicy " + policy.Name + ": " + reason)
+	return &v1beta1.RecoveryRun{ObjectMeta: nextRun(policy, policy.Status.LastOutage(), spec.PlanRef.Name), Spec: spec}
 }
 
 func nextRun(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, plan string) metav1.ObjectMeta {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/drill"
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
@@ -111,14 +112,13 @@ func addTarget(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
 	}
 	pinned := run.Status.Pinned
 	known.Rebuilt = &v1beta1.RebuiltCluster{
-		Commit:         pinned.Commit,
-		Digest:         pinned.RebuildDigest,
-		ClusterDigest:  pinned.ClusterDigest,
-		PlanUID:        pinned.PlanUID,
-		PlanGeneration: pinned.PlanGeneration,
-		Scheduled:      run.Spec.Schedule != nil,
-		Point:          pinned.Point,
-		At:             metav1.NewTime(recoveredAt.Time).Rfc3339Copy(),
+		Commit:        pinned.Commit,
+		Digest:        pinned.RebuildDigest,
+		ClusterDigest: pinned.ClusterDigest,
+		PlanDigest:    consent.PlanDigest(pinned.Plan),
+		Scheduled:     run.Spec.Schedule != nil,
+		Point:         pinned.Point,
+		At:            metav1.NewTime(recoveredAt.Time).Rfc3339Copy(),
 	}
 }
 

@@ -11,7 +11,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/hub"
@@ -133,6 +135,11 @@ func RecordLossAgain(run *v1beta1.RecoveryRun, found LossFound, at time.Time) {
 	run.Status.Loss.At = new(metav1.NewTime(at))
 }
 
+// HalfBuilt reports whether a run only replaces the cluster that the run before it has just failed to bring up.
+func (f LossFound) HalfBuilt(run *v1beta1.RecoveryRun) bool {
+	return recovery.Repeats(run) && !recovery.FailsOver(run) && !f.LongAfterFailure
+}
+
 // JudgeLoss decides whether a cluster may be deleted. It returns a Fault if not, otherwise a note
 // for users, which may be empty.
 func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*recovery.Fault, string) {
@@ -148,9 +155,7 @@ func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*reco
 		allowed := found.Silent && run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Schedule == nil &&
 			(policy.Loss.Unreachable == v1beta1.UnreachableAllowRebuild || recovery.Proposed(run)) // the approver sees that the losses are unknown
 		dispensable := found.Silent && policy.Disposable == v1beta1.DisposableObjectsAndVolumes
-		// A repetition replaces only what its first run left half built, often with an API that has no backend.
-		halfBuilt := recovery.Repeats(run) && !recovery.FailsOver(run) && !found.LongAfterFailure
-		if warn || allowed || dispensable || halfBuilt {
+		if warn || allowed || dispensable || found.HalfBuilt(run) { // such a cluster often has an API without a backend
 			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}
 		fault := recovery.Faultf(v1beta1.ReasonLossUnknown,
@@ -307,7 +312,11 @@ func LossRules(plan v1beta1.RecoveryPlanSpec, now time.Time) loss.Rules {
 
 // ExpectedOfPlan returns the objects that a cluster may have besides the manifests, and that no label marks as such.
 func ExpectedOfPlan(plan v1beta1.RecoveryPlanSpec) []manifests.ID {
-	return append(hub.Installed(plan), recovery.KeptSecrets(plan)...)
+	expected := append(hub.Installed(plan), recovery.KeptSecrets(plan)...)
+	for _, grant := range capi.Grants(plan.Access) {
+		expected = append(expected, verify.UserRole(grant.Namespace, "ClusterRole/"+grant.ClusterRole))
+	}
+	return expected
 }
 
 // ExpectedOn returns the objects that a run writes to a cluster besides the manifests from Git.

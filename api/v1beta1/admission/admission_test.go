@@ -135,6 +135,8 @@ func TestPolicies(t *testing.T) {
 		"own name":                        {"refloat-run-requester", "recoveryruns", "ada", "", "spec: {requestedBy: ada}", ""},
 		"another's name":                  {"refloat-run-requester", "recoveryruns", "ada", "", "spec: {requestedBy: bob}", "must be the user who creates the run, ada"},
 		"in a schedule's name":            {"refloat-run-requester", "recoveryruns", "ada", "", "spec: {requestedBy: ada, schedule: {authors: [bob]}}", "only the controller can set spec.schedule"},
+		"a repetition":                    {"refloat-run-requester", "recoveryruns", "scheduler", "", "spec: {requestedBy: ada, skipped: {message: broken}}", ""},
+		"a forged repetition":             {"refloat-run-requester", "recoveryruns", "ada", "", "spec: {requestedBy: bob, skipped: {message: broken}}", "only the controller can set"},
 		"by a schedule":                   {"refloat-run-requester", "recoveryruns", "scheduler", "", "spec: {requestedBy: scheduler, schedule: {authors: [bob]}}", ""},
 		"approval in another's name":      {"refloat-approver", "runapprovals", "ada", "", "spec: {approvedBy: bob}", "must be the user who creates the approval, ada"},
 		"override":                        {"refloat-overrides", "recoveryruns", "adam", "", override + "requestedBy: adam, reason: late}", ""},

@@ -10,11 +10,12 @@ spec:
     resourceRules:
       - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE], resources: [recoveryruns]}
   validations:
-    - expression: "!has(object.spec.requestedBy) || object.spec.requestedBy == '' || object.spec.requestedBy == request.userInfo.username"
+    # The repetition of a run keeps its user, who cannot approve it either.
+    - expression: "object.spec.?requestedBy.orValue('') in ['', request.userInfo.username] || has(object.spec.skipped)"
       messageExpression: "'spec.requestedBy must be the user who creates the run, ' + request.userInfo.username + ', or empty'"
     # A run of a schedule counts as requested by the user who last changed the schedule.
-    - expression: "!has(object.spec.schedule) && !has(object.spec.proposal) || authorizer.group('refloat.dev').resource('recoveryschedules').subresource('status').namespace(request.namespace).check('update').allowed()"
-      message: only the controller can set spec.schedule and spec.proposal
+    - expression: "!has(object.spec.schedule) && !has(object.spec.proposal) && !has(object.spec.skipped) || authorizer.group('refloat.dev').resource('recoveryschedules').subresource('status').namespace(request.namespace).check('update').allowed()"
+      message: only the controller can set spec.schedule, spec.proposal and spec.skipped
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -252,7 +252,6 @@ func TestOperationIsAUnion(t *testing.T) {
 		"operation: Drill, drill: {keep: 1h, rehearses: {name: prod}}":              false,
 		"operation: Failover, failover: {to: {name: spare}}, expect: {state: Dead}": false,
 		"operation: Teardown, rebuild: {again: true}":                               true,
-		"operation: Rebuild, skipped: {message: broken}":                            true,
 		"operation: Rebuild, drill: {keep: 1h}":                                     true,
 		"operation: Drill, drill: {rehearses: {name: dev}}":                         true,
 		"operation: Rebuild, expect: {state: Dead}":                                 true,

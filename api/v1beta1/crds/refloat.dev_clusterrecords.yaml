@@ -156,6 +156,11 @@ spec:
                   cluster is created if the store lacks that copy. It is unset if the last cluster got new keys that were not saved.
                 format: date-time
                 type: string
+              comparedUID:
+                description: |-
+                  ComparedUID is the UID of the last Cluster with which a drill compared its copy. A Cluster that Refloat did not
+                  create is only deleted after such a drill.
+                type: string
               compromise:
                 description: |-
                   Compromise is set after an attack, for the compromised cluster and for its replacement. The command
@@ -326,12 +331,9 @@ spec:
                         description: Digest of the rendered manifests of the commit.
                         maxLength: 256
                         type: string
-                      planGeneration:
-                        description: PlanGeneration is the generation of that plan.
-                        format: int64
-                        type: integer
-                      planUID:
-                        description: PlanUID is the UID of the plan that the run used.
+                      planDigest:
+                        description: PlanDigest identifies the spec of the plan that
+                          the run used, apart from its teardown rules.
                         type: string
                       point:
                         description: Point is the recovery point that the cluster
@@ -344,8 +346,6 @@ spec:
                     required:
                     - at
                     - commit
-                    - planGeneration
-                    - planUID
                     type: object
                   recovered:
                     description: Recovered is true if a run has verified the cluster.

@@ -1048,7 +1048,7 @@ spec:
                 properties:
                   fallback:
                     description: |-
-                      Fallback is for rebuilds and failovers of schedules and policies. With LastVerified, the default, they use
+                      Fallback is for rebuilds and failovers whose user names no commit. With LastVerified, the default, they use
                       the best recovery point if the commit cannot be fetched, does not render or has blockers. With
                       Never, they do not, and a teardown never compares the cluster with a point.
                     enum:

@@ -337,7 +337,7 @@ spec:
                 type: object
               skipped:
                 description: |-
-                  Skipped is set if a schedule or a policy repeats a run whose commit did not come up. This run uses
+                  Skipped is set if the controller repeats a run whose commit did not come up. This run uses
                   a recovery point. For a rebuild, expect.clusterUID is the Cluster that the failed run left.
                 properties:
                   commit:
@@ -428,8 +428,6 @@ spec:
             - message: a Teardown and a retry cannot have point
               rule: '!has(self.point) || self.operation != ''Teardown'' && !(has(self.rebuild)
                 && has(self.rebuild.retryOf))'
-            - message: only a run of a schedule or a policy can have skipped
-              rule: '!has(self.skipped) || has(self.schedule) || has(self.proposal)'
             - message: only a Drill with point.before can have point.compromised;
                 for other runs, mark the plan with refloat rebuild --compromised
               rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
@@ -896,9 +894,8 @@ spec:
                 - reason
                 type: object
               fallbackCause:
-                description: |-
-                  FallbackCause says why the commit did not come up, if the schedule or the policy is to repeat the run from
-                  a recovery point.
+                description: FallbackCause says why the commit did not come up, if
+                  the run is repeated from a recovery point.
                 maxLength: 1024
                 type: string
               finishedAt:

@@ -3,7 +3,6 @@
 package gitops
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -44,16 +43,17 @@ func TestNights(t *testing.T) {
 	})
 }
 
+var unavailable = http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) })
+
 // TestNightWithoutGit loses the Git server after the tool has deployed a commit. The cluster stays while it has the only
 // copy of that commit. Once a check has stored the commit, the night passes and the morning has it.
 func TestNightWithoutGit(t *testing.T) {
 	forEachTool(t, func(t *testing.T, b *bed) {
-		down := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) })
 		b.commitParts("shop", b.tool.name, "disks")
 		b.rebuild()
 		b.Must("check", plan, "--now") // the next one is not due during the test
 		b.cluster(plan).followDay(1)
-		b.gitServer.Instead(down)
+		b.gitServer.Instead(unavailable)
 		refused := b.Run("teardown", plan, "--confirm", plan)
 		if said := refused.Stdout + refused.Stderr; !strings.Contains(said, "would be lost") || !strings.Contains(said, "shop/shop") {
 			t.Fatalf("the teardown says:\n%s", said)
@@ -62,7 +62,7 @@ func TestNightWithoutGit(t *testing.T) {
 		b.gitServer.Instead(nil)
 		b.cluster(plan).agree()
 		b.Must("check", plan, "--now")
-		b.gitServer.Instead(down)
+		b.gitServer.Instead(unavailable)
 		b.evening()
 		if run := b.scheduled(v1beta1.OperationRebuild); run.Status.Pinned.Commit != b.head {
 			t.Errorf("run %s has the commit %s, not %s", run.Name, run.Status.Pinned.Commit, b.head)
@@ -71,8 +71,8 @@ func TestNightWithoutGit(t *testing.T) {
 	})
 }
 
-// TestNightsWithScratchObjects creates an object by hand on each of NIGHTS days. The nights pass, and the first
-// object can still be printed.
+// TestNightsWithScratchObjects creates an object by hand on each of NIGHTS days. Thirty nights have two outages of Git and
+// three bad commits. Each morning has the last commit that worked, and the first object can still be printed.
 func TestNightsWithScratchObjects(t *testing.T) {
 	forEachTool(t, func(t *testing.T, b *bed) {
 		b.commitParts("shop", b.tool.name, "disks")
@@ -83,8 +83,23 @@ func TestNightsWithScratchObjects(t *testing.T) {
 			scratch := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("scratch-", day)}}
 			_, err := c.kube.CoreV1().ConfigMaps("shop").Create(t.Context(), scratch, metav1.CreateOptions{FieldManager: "kubectl-create"})
 			must(t, err)
-			first = cmp.Or(first, b.scheduled(v1beta1.OperationTeardown).Name)
-			c = b.morning()
+			switch day {
+			case 1:
+				first = b.scheduled(v1beta1.OperationTeardown).Name
+				c = b.morning()
+			case 2:
+				c = b.wakeWithBadTemplate(samePortTwice, "falling back to a recovery point")
+			case 3, 18:
+				c = b.nightWithoutGit()
+			case 5:
+				c = b.wakeWithBadTemplate(`{{ fail "a typo" }}`, "a typo")
+			case 17:
+				c = c.badNight()
+			default:
+				b.evening()
+				c = b.morning()
+			}
+			t.Logf("night %d has passed", day)
 		}
 		if printed := b.Must("loss", plan, "--snapshot", first).Stdout; printed != "ConfigMap shop/scratch-1\n" {
 			t.Errorf("on the first day, Git lacked:\n%s", printed)
@@ -160,21 +175,73 @@ spec: {planRef: {name: %s}, teardown: {cron: %q, notice: 0s}, rebuild: {cron: %q
 // tool must not run that commit before a revert replaces it.
 func (c *cluster) badNight() *cluster {
 	b := c.bed
+	good := b.head
 	b.evening()
 	b.commitParts("bad")
-	b.edit(`sed -i 's/^\(version: .*\)0$/\11/' charts/shop/Chart.yaml`)
-	run := b.scheduled(v1beta1.OperationRebuild)
-	if !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFromPoint) {
-		b.t.Fatalf("run %s is not from a recovery point", run.Name)
-	}
-	c = b.cluster(plan)
-	c.assertHeld()
+	b.edit(publishBad)
+	b.assertFellBack(b.scheduled(v1beta1.OperationRebuild), good)
+	return b.revertBad()
+}
 
+const publishBad = `sed -i 's/^\(version: .*\)0$/\11/' charts/shop/Chart.yaml`
+
+// samePortTwice renders, but the API server refuses the second Service.
+const samePortTwice = `{{- range list "a" "b" }}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: bad-{{ . }}, namespace: shop}
+spec: {type: NodePort, ports: [{port: 80, nodePort: 30080}]}
+{{- end }}
+`
+
+// wakeWithBadTemplate adds a template to the chart at night. A user who comes early must get the cluster of the evening.
+func (b *bed) wakeWithBadTemplate(template, says string) *cluster {
+	good := b.head
+	b.evening()
+	b.commit(map[string]string{"charts/shop/templates/bad.yaml": template})
+	b.edit(publishBad)
+	const fellBack = 5
+	woken := b.Run("schedule", "wake", plan)
+	if b.t.Log(woken.Stderr); woken.Code != fellBack || !strings.Contains(woken.Stderr, says) {
+		b.t.Fatalf("the wake exits with %d, and must say %q", woken.Code, says)
+	}
+	last := slices.MaxFunc(b.runs(), func(x, y v1beta1.RecoveryRun) int { return x.Status.StartedAt.Compare(y.Status.StartedAt.Time) })
+	b.assertFellBack(&last, good)
+	return b.revertBad()
+}
+
+// nightWithoutGit loses the Git server from before the evening until after the morning.
+func (b *bed) nightWithoutGit() *cluster {
+	b.Must("check", plan, "--now") // the next one is not due during the test
+	b.gitServer.Instead(unavailable)
+	b.evening()
+	b.assertFellBack(b.scheduled(v1beta1.OperationRebuild), b.head)
+	b.gitServer.Instead(nil)
+	return b.awaitRelease()
+}
+
+func (b *bed) assertFellBack(run *v1beta1.RecoveryRun, commit string) {
+	b.t.Helper()
+	if !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFromPoint) || run.Status.Pinned.Commit != commit {
+		b.t.Fatalf("run %s is not from the recovery point of commit %s: %+v", run.Name, commit, run.Status.Conditions)
+	}
+}
+
+// revertBad checks that the tool does not run the bad commit, and then replaces that commit.
+func (b *bed) revertBad() *cluster {
+	b.cluster(plan).assertHeld()
 	b.edit(`rm charts/shop/templates/bad.yaml; sed -i 's/^\(version: .*\)1$/\12/' charts/shop/Chart.yaml`)
+	c := b.awaitRelease()
+	must(b.t, c.withoutBadCommit())
+	return c
+}
+
+func (b *bed) awaitRelease() *cluster {
+	c := b.cluster(plan)
 	b.Must("check", plan, "--now")
 	await(b.t, "the end of the hold", c.released)
 	c.agree()
-	must(b.t, c.withoutBadCommit())
 	return c
 }
 

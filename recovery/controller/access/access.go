@@ -5,12 +5,14 @@ package access
 import (
 	"context"
 
+	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
 )
 
@@ -31,6 +33,8 @@ type Access struct {
 	// DrainRights returns the additional rules of the destroyer role in a cluster. Reach needs it if
 	// AssumeRole is set.
 	DrainRights func(ctx context.Context, admin *rest.Config) ([]rbacv1.PolicyRule, error)
+	// SavedSecrets returns the Secrets in the recovery point of a run; nil if there is no store.
+	SavedSecrets func(context.Context, recovery.Scope) ([]corev1.Secret, error)
 }
 
 // New returns an Access that uses the credentials of Cluster API unchanged, and the clock of clusters.

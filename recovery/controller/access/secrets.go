@@ -1,13 +1,13 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -24,13 +24,32 @@ import (
 // Secret reads a Secret that the plan of the run names. field is where the plan names it, for the
 // message.
 func (a *Access) Secret(ctx context.Context, scope recovery.Scope, name, field string) (*corev1.Secret, error) {
-	key := client.ObjectKey{Namespace: scope.Namespace, Name: name}
-	found, err := Optional(ctx, a.Reader, "Secret", key, &corev1.Secret{})
+	found, err := Optional(ctx, a.Reader, "Secret", client.ObjectKey{Namespace: scope.Namespace, Name: name}, &corev1.Secret{})
 	if err == nil && found == nil {
-		fault := recovery.Faultf(v1beta1.ReasonSecretUnusable, "Secret %s (%s) does not exist", key, field)
-		return nil, unlessDestroyed(scope, fault.WithRemedy("create the Secret in namespace "+key.Namespace))
+		return nil, missingSecret(scope, name, field)
 	}
 	return found, err
+}
+
+func missingSecret(scope recovery.Scope, name, field string) error {
+	fault := recovery.Faultf(v1beta1.ReasonSecretUnusable, "Secret %s/%s (%s) does not exist", scope.Namespace, name, field)
+	return unlessDestroyed(scope, fault.WithRemedy("create the Secret in namespace "+scope.Namespace))
+}
+
+// secretOrSaved returns a Secret, or else its copy in the recovery point of the run; nil if there is neither. After an
+// attack, a Secret was probably deleted because the attacker has it.
+func (a *Access) secretOrSaved(ctx context.Context, scope recovery.Scope, name string) (*corev1.Secret, error) {
+	found, err := Optional(ctx, a.Reader, "Secret", client.ObjectKey{Namespace: scope.Namespace, Name: name}, &corev1.Secret{})
+	if found != nil || err != nil || a.SavedSecrets == nil || scope.AfterAttack() {
+		return found, err
+	}
+	saved, err := a.SavedSecrets(ctx, scope)
+	for _, secret := range saved {
+		if secret.Name == name {
+			return secret.DeepCopy(), nil
+		}
+	}
+	return nil, err
 }
 
 // unlessDestroyed lets a run retry after a fault once the previous cluster is being deleted. Giving
@@ -72,9 +91,9 @@ func (a *Access) BootstrapSecretAt(ctx context.Context, scope recovery.Scope, i 
 	if entry.DrillSecretRef != nil && scope.Operation == v1beta1.OperationDrill {
 		name, field = entry.DrillSecretRef.Name, field+".drillSecretRef"
 	}
-	s, err := a.Secret(ctx, scope, name, field)
-	if err != nil {
-		return engine.BootstrapSecret{}, err
+	s, err := a.secretOrSaved(ctx, scope, name)
+	if s == nil {
+		return engine.BootstrapSecret{}, cmp.Or(err, missingSecret(scope, name, field))
 	}
 	if len(s.Data) == 0 {
 		fault := recovery.Faultf(v1beta1.ReasonBootstrapSecretInvalid, "Secret %s/%s (%s) is empty", scope.Namespace, s.Name, field)
@@ -151,11 +170,12 @@ func (a *Access) SecretsOfPlan(ctx context.Context, scope recovery.Scope) (secre
 		return nil, fmt.Errorf("read the plan: %w", err)
 	}
 	for _, name := range text.Distinct(secretRefs(spec)) {
-		found := &corev1.Secret{}
-		if err := a.Reader.Get(ctx, client.ObjectKey{Namespace: scope.Namespace, Name: name}, found); apierrors.IsNotFound(err) {
+		found, err := a.secretOrSaved(ctx, scope, name)
+		if err != nil {
+			return nil, err
+		}
+		if found == nil {
 			continue
-		} else if err != nil {
-			return nil, fmt.Errorf("read Secret %s/%s: %w", scope.Namespace, name, err)
 		}
 		secrets = append(secrets, corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Name: name, Labels: found.Labels},

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -33,6 +35,15 @@ func (r *Renderer) pinnedPoint(ctx context.Context, scope recovery.Scope) (*poin
 	q.Name = used
 	p, _, err := r.ChoosePoint(ctx, q)
 	return p, err
+}
+
+// SavedSecrets returns the Secrets in the recovery point of a run; none if the run reads Git.
+func (r *Renderer) SavedSecrets(ctx context.Context, scope recovery.Scope) ([]corev1.Secret, error) {
+	p, err := r.pinnedPoint(ctx, scope)
+	if p == nil {
+		return nil, err
+	}
+	return p.Setting.Secrets, nil
 }
 
 // Point returns the manifests of a run as a recovery point that is not verified.

@@ -31,8 +31,10 @@ const (
 // recount is the comparison of a new cluster with the one that lived.
 type recount struct {
 	// before is nil if there is nothing to compare with. from says where it is from.
-	before  loss.Census
-	from    string
+	before loss.Census
+	from   string
+	// living is set if a drill has read that cluster.
+	living  *check.PlanLoss
 	missing []string
 	mayCome bool
 	err     error
@@ -45,7 +47,7 @@ func (r *Rebuilder) compareWithOld(ctx context.Context, a action.Attempt) (any, 
 	bounded, cancel := context.WithTimeout(ctx, censusTimeout)
 	defer cancel()
 	if c.err = nil; c.before == nil {
-		c.before, c.from, c.err = r.oldCensus(bounded, a.Run)
+		c = r.oldCensus(bounded, a.Run)
 	}
 	if c.before != nil {
 		c.missing, c.mayCome, c.err = r.missing(bounded, a.Observation, c.before)
@@ -61,19 +63,24 @@ func (r *Rebuilder) compareWithOld(ctx context.Context, a action.Attempt) (any, 
 }
 
 // oldCensus returns what ran before. A drill reads the living cluster, if there is one.
-func (r *Rebuilder) oldCensus(ctx context.Context, run *v1beta1.RecoveryRun) (before loss.Census, from string, err error) {
+func (r *Rebuilder) oldCensus(ctx context.Context, run *v1beta1.RecoveryRun) recount {
 	scope := recovery.ScopeOf(run)
 	if scope.Intent.Dead() { // it has no snapshot, and the store may have failed with it
-		return nil, "", nil
+		return recount{}
 	}
 	if scope.Operation == v1beta1.OperationDrill {
-		before, err = r.Checker.Census(ctx, run)
+		living, err := r.Checker.Living(ctx, run)
+		if err == nil {
+			before := living.Census
+			living.Preview, living.Rendered = nil, nil // the result stays in memory while the run waits
+			return recount{before: before, from: "Cluster " + scope.Cluster, living: living}
+		}
 		if !errors.Is(err, check.ErrNothingToLose) {
-			return before, "Cluster " + scope.Cluster, err
+			return recount{err: err}
 		}
 	}
 	before, name, err := r.Points.LastCensus(ctx, scope.Old)
-	return before, "snapshot " + name, err
+	return recount{before: before, from: "snapshot " + name, err: err}
 }
 
 func (r *Rebuilder) missing(ctx context.Context, o recovery.Observation, before loss.Census) (missing []string, mayCome bool, err error) {
@@ -116,6 +123,11 @@ func (r *Rebuilder) recordRecount(ctx context.Context, o recovery.Observation) e
 	c, err := action.ResultOf[recount](r.Env, o.Run, rebuild.JobAsBefore)
 	if err != nil {
 		return err
+	}
+	if c.living != nil && c.err == nil {
+		if err := r.Checker.RecordCompared(ctx, c.living); err != nil {
+			return err
+		}
 	}
 	status, reason := metav1.ConditionTrue, v1beta1.ReasonAsExpected
 	message := "all that runs in " + c.from + " runs here, unless a commit or the rules of a drill have ended it"

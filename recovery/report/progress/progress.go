@@ -78,6 +78,9 @@ func Outcome(run *v1beta1.RecoveryRun) string {
 		return fmt.Sprintf("✗ %s %s: %s", strings.ToLower(string(run.Spec.Operation)), how, message)
 	}
 	line := fmt.Sprintf("✔ %s succeeded", strings.ToLower(string(run.Spec.Operation)))
+	if recovery.FellBack(run) {
+		line += " from a recovery point"
+	}
 	if took, s := recovery.RecoveryTime(run), run.Status; took > 0 {
 		line += fmt.Sprintf(": recovery time %s", text.Seconds(took))
 		judged := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionObjectiveMet) != nil

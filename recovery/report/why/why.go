@@ -273,6 +273,10 @@ func (a *Answer) OfferPoint(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan
 	if failure == nil || run.Spec.Operation != v1beta1.OperationRebuild || !slices.Contains(ofCommit, failure.Reason) {
 		return
 	}
+	if next := recovery.RepeatedAs(run); next != "" { // its cluster is being replaced, so no retry helps
+		a.Do = []string{"see the run that took its place, with a recovery point: " + adviserOf(run, namespace).refloat("why", next)}
+		return
+	}
 	hasPoint := slices.ContainsFunc(plan.Status.Points, v1beta1.RecoveryPoint.Verified)
 	if hasPoint && (run.Status.Pinned == nil || run.Status.Pinned.Point == "") {
 		rebuild := adviserOf(run, namespace).refloat("rebuild", plan.Name, "--last-verified")

@@ -13,7 +13,7 @@ const (
 	ExitUsage           = 2 // wrong usage or input
 	ExitUnknown         = 3 // not everything could be checked
 	ExitStillRunning    = 4 // timed out waiting; the run continues
-	ExitObjectiveMissed = 5 // done, but the objective was missed
+	ExitObjectiveMissed = 5 // done, but the objective was missed, or the run fell back to a recovery point
 )
 
 // These errors only set the exit code, for a command that has already printed its result.

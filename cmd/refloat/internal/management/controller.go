@@ -134,7 +134,7 @@ func runController(ctx context.Context, env cli.Env, o *controllerOptions) error
 	o.Retention = o.store.retention
 	o.Clock = wall
 	o.System = o.system()
-	o.Applier, o.Destroyer = roles.applier, roles.destroyer
+	o.Applier, o.Destroyer, o.Scheduler = roles.applier, roles.destroyer, roles.scheduler
 	o.Images = o.images(wall.Now)
 	o.Memory = workMemory(debug.SetMemoryLimit(-1))
 	if o.ShardLeases, err = client.New(own, client.Options{Mapper: mgr.GetRESTMapper()}); err != nil {

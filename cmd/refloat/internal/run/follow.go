@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
@@ -76,11 +77,15 @@ func follow(ctx context.Context, env cli.Env, c client.WithWatch, key client.Obj
 }
 
 // watchRun shows each state of the run and returns the finished run. It restarts the watch when the
-// server ends it.
+// server ends it. If the run is repeated from a recovery point, it continues with that run.
 func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, view *runView) (*v1beta1.RecoveryRun, error) {
 	for {
 		run, err := watchOnce(ctx, c, key, view)
 		switch {
+		case run != nil && recovery.RepeatedAs(run) != "":
+			key.Name = recovery.RepeatedAs(run)
+			view.continueWith(key.Name)
+			continue
 		case run != nil:
 			if !awaitCleanup(ctx, c, run) {
 				if errors.Is(ctx.Err(), context.Canceled) { // the report could not be read
@@ -245,7 +250,7 @@ func Outcome(run *v1beta1.RecoveryRun) error {
 	switch {
 	case !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionSucceeded):
 		return cli.ErrFailed
-	case meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionObjectiveMet):
+	case meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionObjectiveMet), recovery.FellBack(run):
 		return cli.WithCode(cli.ExitObjectiveMissed, nil)
 	default:
 		return nil

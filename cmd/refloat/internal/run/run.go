@@ -84,7 +84,7 @@ leaves a cluster that exists alone, so there is nothing to confirm.`,
 const waitsForRun = `Waits for the run to finish. Press Ctrl-C to stop waiting; the run continues.
 
 Exit codes: 0 the run succeeded; 1 it failed; 2 wrong usage; 4 stopped waiting, the run continues;
-5 it succeeded, but missed the objective.`
+5 it succeeded, but missed the objective or fell back to a recovery point.`
 
 type runOptions struct {
 	followOptions

@@ -71,6 +71,12 @@ func (v *runView) show(run *v1beta1.RecoveryRun) bool {
 	return run.Status.FinishedAt != nil
 }
 
+// continueWith starts again with the run that repeats the last one.
+func (v *runView) continueWith(name string) {
+	v.line("falling back to a recovery point: run " + name)
+	v.finished, v.begun, v.ended = 0, 0, false
+}
+
 // quietBeats is after how many heartbeats an unchanged line is repeated.
 const quietBeats = 6
 
