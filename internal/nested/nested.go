@@ -5,6 +5,7 @@ package nested
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
@@ -111,4 +112,33 @@ func MapLeaves(tree any, replace func(any) (any, error)) (_ any, err error) {
 		return out, nil
 	}
 	return replace(tree)
+}
+
+// Any reports whether a condition holds for a tree of maps and lists, or for a value at any depth in it.
+func Any(tree any, holds func(value any) bool) bool {
+	if holds(tree) {
+		return true
+	}
+	switch node := tree.(type) {
+	case map[string]any:
+		for _, child := range node {
+			if Any(child, holds) {
+				return true
+			}
+		}
+	case []any:
+		return slices.ContainsFunc(node, func(child any) bool { return Any(child, holds) })
+	}
+	return false
+}
+
+// AllMaps returns the maps at any depth of a tree, without copying them. A map comes before those in it.
+func AllMaps(tree any) (all []map[string]any) {
+	Any(tree, func(value any) bool {
+		if m, ok := value.(map[string]any); ok {
+			all = append(all, m)
+		}
+		return false
+	})
+	return all
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -92,36 +91,22 @@ func (Closed) File(_ string, content []byte) ([]byte, bool, error) {
 	return plain, err == nil, err
 }
 
-// readable removes encrypted values.
+// readable removes encrypted values. It removes a list that contains one completely, because an
+// element without the value would be different.
 func readable(part map[string]any) {
 	for key, value := range part {
-		switch v := value.(type) {
-		case string:
-			if strings.HasPrefix(v, render.Ciphertext) {
-				delete(part, key)
-			}
-		case map[string]any:
-			readable(v)
-		case []any:
-			if slices.ContainsFunc(v, encrypted) {
-				delete(part, key)
-			}
+		if fields, ok := value.(map[string]any); ok {
+			readable(fields)
+		} else if nested.Any(value, encrypted) {
+			delete(part, key)
 		}
 	}
 }
 
-// encrypted reports whether an element of a list contains an encrypted value. Without the
-// value, the element would be different.
+// encrypted reports whether a value is an encrypted string.
 func encrypted(value any) bool {
-	switch v := value.(type) {
-	case string:
-		return strings.HasPrefix(v, render.Ciphertext)
-	case map[string]any:
-		return slices.ContainsFunc(slices.Collect(maps.Values(v)), encrypted)
-	case []any:
-		return slices.ContainsFunc(v, encrypted)
-	}
-	return false
+	s, _ := value.(string)
+	return strings.HasPrefix(s, render.Ciphertext)
 }
 
 // Encrypted returns a message about the objects that were checked without their values. It is

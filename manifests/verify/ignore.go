@@ -141,22 +141,6 @@ const aggregated = "a controller sets the rules of an aggregated role"
 // injected reports whether a controller fills in the caBundle. This is the case if an
 // annotation requests it or if the rendered caBundle is empty.
 func injected(u *unstructured.Unstructured) bool {
-	return kinds.InjectsCA(u.GetAnnotations()) || !hasBundle(u.Object)
-}
-
-func hasBundle(v any) bool {
-	switch x := v.(type) {
-	case map[string]any:
-		if b, ok := x["caBundle"].(string); ok && b != "" {
-			return true
-		}
-		for _, below := range x {
-			if hasBundle(below) {
-				return true
-			}
-		}
-	case []any:
-		return slices.ContainsFunc(x, hasBundle)
-	}
-	return false
+	hasBundle := func(fields map[string]any) bool { return nested.String(fields, "caBundle") != "" }
+	return kinds.InjectsCA(u.GetAnnotations()) || !slices.ContainsFunc(nested.AllMaps(u.Object), hasBundle)
 }

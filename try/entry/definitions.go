@@ -57,12 +57,7 @@ func (p *part) refer(name string) {
 
 // sources adds the paths of the sources and generators of Argo CD.
 func (s *scanner) sources(p *part, value any) {
-	switch v := value.(type) {
-	case []any:
-		for _, each := range v {
-			s.sources(p, each)
-		}
-	case map[string]any:
+	for _, v := range nested.AllMaps(value) {
 		if v["exclude"] != true && v["op"] == nil { // a JSON patch has a path too
 			p.refer(nested.String(v, "path"))
 		}
@@ -71,9 +66,6 @@ func (s *scanner) sources(p *part, value any) {
 			for _, generated := range append(nested.Maps(v, "directories"), nested.Maps(v, "files")...) {
 				s.repositories.add(url, nested.String(generated, "path"))
 			}
-		}
-		for _, each := range v {
-			s.sources(p, each)
 		}
 	}
 }

@@ -1,8 +1,6 @@
 package flux
 
 import (
-	"slices"
-
 	"github.com/Masterminds/semver/v3"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/kubernetes/scheme"
@@ -70,7 +68,8 @@ func (e *Expander) retype(o manifests.Object) bool {
 	}
 	err = runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(o.Object, typed, e.knowsFields())
 	unknown := runtime.IsStrictDecodingError(err)
-	if !unknown && (err != nil || !hasNull(o.Object)) {
+	isNull := func(value any) bool { return value == nil }
+	if !unknown && (err != nil || !nested.Any(o.Object, isNull)) {
 		return false
 	}
 	converted, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
@@ -84,20 +83,6 @@ func (e *Expander) retype(o manifests.Object) bool {
 func (e *Expander) knowsFields() bool {
 	cluster, err := semver.NewVersion(e.KubeVersion)
 	return err == nil && cluster.Minor() <= semver.MustParse(builtin.Release).Minor()
-}
-
-func hasNull(value any) bool {
-	switch v := value.(type) {
-	case []any:
-		return slices.ContainsFunc(v, hasNull)
-	case map[string]any:
-		for _, child := range v {
-			if hasNull(child) {
-				return true
-			}
-		}
-	}
-	return value == nil
 }
 
 // conform takes the values for nulls from converted. With prune, it removes the fields that converted

@@ -2,7 +2,6 @@ package loss
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -72,13 +71,9 @@ func (j *judge) nodeLabels() (out []Item) {
 
 // selectsNodes reports whether a part of a manifest selects nodes by a label. Operators and charts use the names of a pod's fields.
 func selectsNodes(part any, key string) bool {
-	inPart := func(below any) bool { return selectsNodes(below, key) }
-	if list, ok := part.([]any); ok {
-		return slices.ContainsFunc(list, inPart)
-	}
-	fields, _ := part.(map[string]any)
-	return nested.Field(fields, "nodeSelector", key) != nil || slices.Contains(redact.Leaves(fields["nodeAffinity"]), key) ||
-		slices.ContainsFunc(slices.Collect(maps.Values(fields)), inPart)
+	return slices.ContainsFunc(nested.AllMaps(part), func(fields map[string]any) bool {
+		return nested.Field(fields, "nodeSelector", key) != nil || slices.Contains(redact.Leaves(fields["nodeAffinity"]), key)
+	})
 }
 
 // unhealthy warns about the objects of the repository that are unhealthy. A release that was aborted or is stuck still

@@ -26,24 +26,11 @@ func (e etcd) String() string {
 
 // etcdOf returns the external etcd of an object of any kind, or nil.
 func etcdOf(in any) *etcd {
-	switch v := in.(type) {
-	case map[string]any:
-		if config, ok := v["clusterConfiguration"].(map[string]any); ok {
-			if endpoints, _, _ := unstructured.NestedStringSlice(config, "etcd", "external", "endpoints"); len(endpoints) > 0 {
-				slices.Sort(endpoints)
-				return &etcd{endpoints: endpoints, prefix: etcdPrefix(config)}
-			}
-		}
-		for _, child := range v {
-			if found := etcdOf(child); found != nil {
-				return found
-			}
-		}
-	case []any:
-		for _, child := range v {
-			if found := etcdOf(child); found != nil {
-				return found
-			}
+	for _, fields := range nested.AllMaps(in) {
+		config := nested.Map(fields, "clusterConfiguration")
+		if endpoints, _, _ := unstructured.NestedStringSlice(config, "etcd", "external", "endpoints"); len(endpoints) > 0 {
+			slices.Sort(endpoints)
+			return &etcd{endpoints: endpoints, prefix: etcdPrefix(config)}
 		}
 	}
 	return nil

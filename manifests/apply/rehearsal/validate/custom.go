@@ -25,6 +25,7 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 
 	"github.com/refloat-dev/refloat/internal/defect"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 )
 
@@ -161,17 +162,9 @@ func boundsNumbers(release string) bool {
 
 // withoutNumericFormats removes the formats of numbers from a schema.
 func withoutNumericFormats(value any) {
-	switch value := value.(type) {
-	case map[string]any:
-		if _, ok := value["format"].(string); ok && (value["type"] == "integer" || value["type"] == "number") {
-			delete(value, "format")
-		}
-		for _, below := range value {
-			withoutNumericFormats(below)
-		}
-	case []any:
-		for _, below := range value {
-			withoutNumericFormats(below)
+	for _, fields := range nested.AllMaps(value) {
+		if _, ok := fields["format"].(string); ok && (fields["type"] == "integer" || fields["type"] == "number") {
+			delete(fields, "format")
 		}
 	}
 }
