@@ -1,8 +1,6 @@
 package manifests
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"path"
@@ -13,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // SyncWave is the annotation that sets the wave of an object without Rules. For other objects,
@@ -49,10 +49,9 @@ func Named(o Object) Object {
 	if err != nil {
 		return o // the API rejects this object later, with a better message
 	}
-	sum := sha256.Sum256(content)
 	prefix := o.GetGenerateName()
 	named := o.DeepCopy()
-	named.SetName(prefix[:min(len(prefix), longestPrefix)] + hex.EncodeToString(sum[:])[:hashLength])
+	named.SetName(prefix[:min(len(prefix), longestPrefix)] + text.Digest(content)[:hashLength])
 	unstructured.RemoveNestedField(named.Object, "metadata", "generateName")
 	o.Unstructured = named
 	return o

@@ -142,7 +142,7 @@ func (t *Trial) checkTogether(ctx context.Context, c target, faults []lint.Fault
 		}
 		f.Rule, f.Fix = lint.NotChecked, "Keep one of them, or list the clusters in .refloat.yaml (refloat try --init)."
 		f.Message = c.Paths[i] + " was left out, because " + f.Message
-		left, c.Paths = append(slices.Clip(left), c.Paths[i]), without(c.Paths, c.Paths[i])
+		left, c.Paths = append(slices.Clip(left), c.Paths[i]), text.Without(c.Paths, c.Paths[i])
 		return t.checkTogether(ctx, c, append(slices.Clip(faults), f), left)
 	}
 	out.left = left

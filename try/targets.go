@@ -96,7 +96,7 @@ func (t *Trial) withValues(clusters []entry.Cluster) (all []target) {
 			c.Values = map[string][]string{}
 			for _, p := range c.Paths {
 				if helm.IsChart(t.current.FS, p) {
-					c.Values[p], c.Guessed = t.fromRoot(t.Values), without(c.Guessed, p)
+					c.Values[p], c.Guessed = t.fromRoot(t.Values), text.Without(c.Guessed, p)
 				}
 			}
 		}
@@ -105,10 +105,6 @@ func (t *Trial) withValues(clusters []entry.Cluster) (all []target) {
 		}
 	}
 	return all
-}
-
-func without(list []string, name string) []string {
-	return slices.DeleteFunc(slices.Clone(list), func(each string) bool { return each == name })
 }
 
 // configured returns the clusters of .refloat.yaml: those in or around the directory of the tree, if there are any.

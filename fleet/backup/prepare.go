@@ -220,7 +220,7 @@ func signIn(o *object, annotation, user string, required bool) {
 	last, earlier := annotations[annotation], v1beta1.EarlierAuthors(annotations)
 	if ours(o) && last != "" && last != user {
 		// The newest comes first, because a run takes only the first names of a long list.
-		earlier = slices.DeleteFunc(earlier, func(name string) bool { return name == last })
+		earlier = text.Without(earlier, last)
 		annotate(o, keys.AnnotationEarlierAuthors, strings.Join(slices.Insert(earlier, 0, last), "\n"))
 	}
 	if required || ours(o) && last != "" {

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 )
 
@@ -242,7 +243,7 @@ func (m *Management) createAll(ctx context.Context, objects []*object, uids rena
 	for i, o := range objects {
 		uids[o.GetUID()] = created[i]
 	}
-	return slices.DeleteFunc(notes, func(note string) bool { return note == "" }), nil
+	return text.Without(notes, ""), nil
 }
 
 func (m *Management) get(ctx context.Context, like *object) (*object, error) {

@@ -45,3 +45,24 @@ func SplitList(list string) (items []string) {
 	}
 	return items
 }
+
+// Some joins the first items, at most limit, and marks that there are others: "a, b, …".
+func Some(items []string, limit int) string {
+	if len(items) <= limit {
+		return strings.Join(items, ", ")
+	}
+	return strings.Join(items[:limit], ", ") + ", …"
+}
+
+// AndMore names the first of n objects, and counts the others: "a and 2 more objects".
+func AndMore(first string, n int) string {
+	if n == 1 {
+		return first
+	}
+	return first + " and " + Count(n-1, "more object")
+}
+
+// Without returns a copy of the items in which one of them does not occur.
+func Without[T comparable](items []T, unwanted T) []T {
+	return slices.DeleteFunc(slices.Clone(items), func(item T) bool { return item == unwanted })
+}

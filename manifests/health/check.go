@@ -102,10 +102,10 @@ func from(c *manifests.HealthCheck) string {
 // checkMessage formats a message of a check. It omits messages about Secrets, because they can contain
 // values.
 func checkMessage(gk schema.GroupKind, message string) string {
-	if message == "" || gk == index.Secret {
+	if gk == index.Secret {
 		return ""
 	}
-	return ": " + message
+	return because(message)
 }
 
 func guarded(f func() error) (err error) {

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	words "github.com/refloat-dev/refloat/internal/text"
 )
 
 func deployment(u *unstructured.Unstructured, _ Environment) Assessment {
@@ -115,12 +116,7 @@ func pod(u *unstructured.Unstructured, _ Environment) Assessment {
 }
 
 func because(parts ...string) string {
-	var messages []string
-	for _, p := range parts {
-		if p != "" {
-			messages = append(messages, p)
-		}
-	}
+	messages := words.Without(parts, "")
 	if len(messages) == 0 {
 		return ""
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
@@ -49,7 +50,7 @@ func assume(c *checker) (needs []Need) {
 		return need.What != ""
 	})
 	if slices.ContainsFunc(needs, func(n Need) bool { return n.Key && n.Object.Name != "" }) {
-		needs = slices.DeleteFunc(needs, func(n Need) bool { return n == someSOPSKey })
+		needs = text.Without(needs, someSOPSKey)
 	}
 	slices.SortFunc(needs, func(a, b Need) int { return strings.Compare(strings.ToLower(a.What), strings.ToLower(b.What)) })
 	return needs

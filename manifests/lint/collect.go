@@ -109,11 +109,7 @@ func (f finding) about(items []*item) Finding {
 
 // sample returns the name of the first object and the number of the others.
 func sample(items []*item) string {
-	first := items[0].ID.String()
-	if len(items) == 1 {
-		return first
-	}
-	return first + " and " + text.Count(len(items)-1, "more object")
+	return text.AndMore(items[0].ID.String(), len(items))
 }
 
 // ignores reports whether the annotation of the object suppresses a rule.

@@ -1,13 +1,10 @@
 package lint
 
 import (
-	"strings"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 func some(names []string) string {
 	const shown = 4
-	if len(names) <= shown {
-		return strings.Join(names, ", ")
-	}
-	return strings.Join(names[:shown], ", ") + ", …"
+	return text.Some(names, shown)
 }

@@ -85,11 +85,7 @@ func agreeing(wrong string, of int) string {
 
 // sample returns the name of the first object and the number of the others.
 func (s *set) sample(items []int) string {
-	first := s.Items[items[0]].Where()
-	if len(items) == 1 {
-		return first
-	}
-	return first + " and " + text.Count(len(items)-1, "more object")
+	return text.AndMore(s.Items[items[0]].Where(), len(items))
 }
 
 func (c *checker) object(i int) {

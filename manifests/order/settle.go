@@ -112,12 +112,9 @@ func (s *settler) report(dropped []link, but func(link) string) {
 			s.warn("and %s", text.Count(len(causes)-n, "more such warning"))
 			return
 		}
-		first, others := groups[c][0], ""
-		if more := len(groups[c]) - 1; more > 0 {
-			others = " and " + text.Count(more, "more object")
-		}
-		s.warn("%s%s should wait for %s, but %s. This dependency is ignored",
-			s.name(first.to), others, s.because(first.from, first.reason), but(first))
+		first := groups[c][0]
+		s.warn("%s should wait for %s, but %s. This dependency is ignored",
+			text.AndMore(s.name(first.to), len(groups[c])), s.because(first.from, first.reason), but(first))
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/refloat-dev/refloat/internal/defect"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -76,7 +77,7 @@ const ShownErrors = 10
 
 // joined combines the problems of many files into one error, sorted by file and line.
 func joined(faults []error) error {
-	faults = slices.DeleteFunc(faults, func(e error) bool { return e == nil })
+	faults = text.Without(faults, nil)
 	slices.SortStableFunc(faults, func(a, b error) int {
 		var x, y *InputError
 		if errors.As(a, &x) && errors.As(b, &y) {

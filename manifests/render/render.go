@@ -20,6 +20,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -254,9 +255,5 @@ func (r *renderer) missing(unit string, err error) error {
 	}
 	slices.Sort(names)
 	const shown = 12
-	list := strings.Join(names[:min(shown, len(names))], ", ")
-	if len(names) > shown {
-		list += ", …"
-	}
-	return &MissingPathError{Path: unit, Where: r.where, Parent: parent, Entries: list}
+	return &MissingPathError{Path: unit, Where: r.where, Parent: parent, Entries: text.Some(names, shown)}
 }

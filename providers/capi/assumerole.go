@@ -2,8 +2,6 @@ package capi
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"time"
@@ -27,6 +25,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 const (
@@ -199,6 +198,5 @@ func (r rights) digest(role Role) string {
 	if err != nil {
 		return "" // not possible with plain strings
 	}
-	sum := sha256.Sum256(raw)
-	return hex.EncodeToString(sum[:8])
+	return text.Digest(raw)[:16]
 }

@@ -3,9 +3,7 @@ package capi
 import (
 	"bytes"
 	"context"
-	"crypto/sha256"
 	"crypto/x509"
-	"encoding/hex"
 	"encoding/pem"
 	"fmt"
 	"maps"
@@ -24,6 +22,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
@@ -94,8 +93,7 @@ func Fingerprint(certificate []byte) string {
 	if _, err := x509.ParseCertificate(block.Bytes); err != nil {
 		return ""
 	}
-	sum := sha256.Sum256(block.Bytes)
-	return hex.EncodeToString(sum[:])
+	return text.Digest(block.Bytes)
 }
 
 // needed returns the required data keys of a part.

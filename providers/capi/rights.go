@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
@@ -146,7 +147,7 @@ func denied(ctx context.Context, asks client.Client, open []authorizationv1.Reso
 	}
 	err := group.Wait()
 	slices.Sort(answers)
-	return slices.DeleteFunc(slices.Compact(answers), func(s string) bool { return s == "" }), err
+	return text.Without(slices.Compact(answers), ""), err
 }
 
 // lacks returns the error for missing rights, with instructions to grant them.

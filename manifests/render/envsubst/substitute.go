@@ -230,9 +230,5 @@ func known(values Values) string {
 	if len(names) == 0 {
 		return "none"
 	}
-	list := strings.Join(names[:min(shown, len(names))], ", ")
-	if len(names) > shown {
-		list += ", …"
-	}
-	return list
+	return text.Some(names, shown)
 }

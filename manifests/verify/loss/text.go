@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	words "github.com/refloat-dev/refloat/internal/text"
 )
 
 // WriteText writes the preview as text, with the lost items first.
@@ -75,11 +77,6 @@ func (v *Volume) text() string {
 	if v == nil {
 		return ""
 	}
-	parts := []string{}
-	for _, p := range []string{v.Name, v.Size, v.Class, v.Reclaim, v.Driver, v.Handle} {
-		if p != "" {
-			parts = append(parts, p)
-		}
-	}
+	parts := words.Without([]string{v.Name, v.Size, v.Class, v.Reclaim, v.Driver, v.Handle}, "")
 	return " [" + strings.Join(parts, ", ") + "]"
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Owner is a live Kustomization, HelmRelease or Application. Its methods send no requests.
@@ -112,7 +113,7 @@ func (o Owner) ResumeFor(cluster string) Owner {
 	if !slices.Contains(clustersOf(o), cluster) || o.Suspended() && len(o.Clusters()) == 0 {
 		return o
 	}
-	return o.with(slices.DeleteFunc(o.Clusters(), func(c string) bool { return c == cluster }))
+	return o.with(text.Without(o.Clusters(), cluster))
 }
 
 func (o Owner) with(clusters []string) Owner {

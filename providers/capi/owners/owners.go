@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Kinds of owners.
@@ -75,7 +76,7 @@ func Protected(o metav1.Object) bool {
 	options := annotations["argocd.argoproj.io/sync-options"]
 	return strings.EqualFold(cmp.Or(annotations[fluxPrune], o.GetLabels()[fluxPrune]), "disabled") ||
 		annotations["helm.sh/resource-policy"] == "keep" ||
-		strings.Contains(options, "Prune=false") || strings.Contains(options, "Delete=false")
+		text.ContainsAny(options, "Prune=false", "Delete=false")
 }
 
 // Manager returns the field manager of Flux or Argo CD that wrote an object, or "".

@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
@@ -64,7 +65,7 @@ func (o *Object) clusters() []string {
 	if o.Kind.Group == template.ClusterKind.Group {
 		names[2] = nested.String(o.Spec, "clusterName")
 	}
-	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
+	return text.Without(names, "")
 }
 
 // snapshot has the objects of one namespace that a deletion can reach.

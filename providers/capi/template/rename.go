@@ -2,8 +2,6 @@ package template
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"regexp"
 	"slices"
@@ -92,8 +90,7 @@ func (r *renamer) rename(name string) string {
 	if renamed, ok := r.follow(name); ok {
 		return words.Bounded(renamed, maxName)
 	}
-	sum := sha256.Sum256([]byte(r.newName))
-	return words.Bounded(name+"-"+hex.EncodeToString(sum[:4]), maxName)
+	return words.Bounded(name+"-"+words.Digest(r.newName)[:8], maxName)
 }
 
 func (r *renamer) object(src Source) Source {

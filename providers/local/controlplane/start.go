@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
@@ -193,7 +194,7 @@ func (p *Plane) startAll(ctx context.Context, start func(string) error) error {
 		late = lateHooks
 	}
 	managed := slices.Contains(others, controllerManager)
-	others = slices.DeleteFunc(others, func(name string) bool { return name == controllerManager })
+	others = text.Without(others, controllerManager)
 	var last error
 	err := wait.PollUntilContextCancel(ctx, probeInterval, true, func(ctx context.Context) (bool, error) {
 		last = p.ready(ctx, late)
