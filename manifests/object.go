@@ -187,3 +187,12 @@ const HubAccountPrefix = "refloat-hub-"
 func DefinedKind(crd map[string]any) schema.GroupKind {
 	return schema.GroupKind{Group: nested.String(crd, "spec", "group"), Kind: nested.String(crd, "spec", "names", "kind")}
 }
+
+// IDSet returns the IDs of objects as a set.
+func IDSet(objects []Object) map[ID]bool {
+	ids := make(map[ID]bool, len(objects))
+	for _, o := range objects {
+		ids[o.ID()] = true
+	}
+	return ids
+}

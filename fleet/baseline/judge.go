@@ -74,16 +74,8 @@ func Overall(clusters []Cluster) Result {
 
 // Added returns the objects of a plan that are not in the baseline.
 func Added(baseline, plan []manifests.Object) []manifests.Object {
-	shared := idsOf(baseline)
+	shared := manifests.IDSet(baseline)
 	return slices.DeleteFunc(slices.Clone(plan), func(o manifests.Object) bool { return shared[o.ID()] })
-}
-
-func idsOf(objects []manifests.Object) map[manifests.ID]bool {
-	ids := make(map[manifests.ID]bool, len(objects))
-	for _, o := range objects {
-		ids[o.ID()] = true
-	}
-	return ids
 }
 
 // Observation is the input of Judge.
@@ -101,7 +93,7 @@ type Observation struct {
 // the result.
 func Judge(o Observation) Cluster {
 	c := Cluster{Plan: o.Plan, Result: Matches}
-	shared, allowed := idsOf(o.Baseline), o.Allowed.For(o.Plan)
+	shared, allowed := manifests.IDSet(o.Baseline), o.Allowed.For(o.Plan)
 	missing := map[manifests.ID]bool{}
 	for _, f := range o.Verified.Missing {
 		if missing[f.ID] = true; shared[f.ID] {

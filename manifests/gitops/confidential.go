@@ -2,6 +2,7 @@ package gitops
 
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
@@ -18,11 +19,9 @@ type noting struct {
 
 // Object implements render.Decrypter.
 func (n noting) Object(u *unstructured.Unstructured) (bool, error) {
-	before := map[string]bool{}
+	var before []string
 	if render.Sealed(u.Object) {
-		for _, text := range redact.Leaves(u.Object) {
-			before[text] = true
-		}
+		before = redact.Leaves(u.Object)
 	}
 	changed, err := n.Decrypter.Object(u)
 	if err == nil && changed && len(before) > 0 { // the values of a Secret are recorded at the end
@@ -35,18 +34,15 @@ func (n noting) Object(u *unstructured.Unstructured) (bool, error) {
 func (n noting) File(name string, content []byte) ([]byte, bool, error) {
 	plain, changed, err := n.Decrypter.File(name, content)
 	if err == nil && changed {
-		before := map[string]bool{}
-		for _, text := range redact.In(content) {
-			before[text] = true
-		}
-		n.note(redact.In(plain), before)
+		n.note(redact.In(plain), redact.In(content))
 	}
 	return plain, changed, err
 }
 
-func (n noting) note(texts []string, before map[string]bool) {
+func (n noting) note(texts, before []string) {
+	known := sets.New(before...)
 	for _, text := range texts {
-		if !before[text] {
+		if !known.Has(text) {
 			n.opened.Add(text)
 		}
 	}

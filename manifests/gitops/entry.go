@@ -164,10 +164,8 @@ func (d *driver) handOver(def manifests.ID, x *declaration) {
 		return
 	}
 	delete(d.unreadable, x.Path)
-	kept := map[manifests.ID]bool{def: true}
-	for _, o := range x.Objects {
-		kept[o.ID()] = true
-	}
+	kept := manifests.IDSet(x.Objects)
+	kept[def] = true
 	before := len(d.given)
 	d.given = slices.DeleteFunc(d.given, func(o manifests.Object) bool {
 		id := o.ID()

@@ -89,10 +89,7 @@ func (g *gates) set(p *planned) argocd.GateSet {
 
 // confine removes objects that are not applied from what the parts of units wait for.
 func confine(units []*planned, objects []manifests.Object) {
-	kept := map[manifests.ID]bool{}
-	for _, o := range objects {
-		kept[o.ID()] = true
-	}
+	kept := manifests.IDSet(objects)
 	for _, p := range units {
 		if p.gate {
 			p.Ready.Objects = slices.DeleteFunc(p.Ready.Objects, func(id manifests.ID) bool { return !kept[id] })

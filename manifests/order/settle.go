@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -166,11 +168,8 @@ type subset struct{ from, first []int }
 
 // split removes a subset from a barrier and returns the dropped edges.
 func (s *settler) split(j joined, part *subset) []link {
-	gone := map[int]bool{}
-	for _, f := range part.from {
-		gone[f] = true
-	}
-	s.soft = slices.DeleteFunc(s.soft, func(l link) bool { return l.to == j.middle && gone[l.from] })
+	gone := sets.New(part.from...)
+	s.soft = slices.DeleteFunc(s.soft, func(l link) bool { return l.to == j.middle && gone.Has(l.from) })
 	var dropped []link
 	for _, f := range part.from {
 		for _, t := range part.first {

@@ -158,7 +158,7 @@ func (c *inventoryCheck) withoutInstalled(id manifests.ID, live map[string]any, 
 // nodes, for namespaces, for custom resources, or when a controller starts.
 func comesAndGoes(s stray) bool {
 	kind := s.id.GroupKind().String()
-	return systemKinds[kind] || bornWithNamespace(s.id) || kind == "ClusterTrustBundle.certificates.k8s.io" ||
+	return systemKinds.Has(kind) || bornWithNamespace(s.id) || kind == "ClusterTrustBundle.certificates.k8s.io" ||
 		kind == "APIService.apiregistration.k8s.io" && s.labels[autoManaged] != "" || // the API server deletes false ones
 		(kind == "Secret" || kind == "ServiceAccount") && coreOfSystem(s)
 }

@@ -67,7 +67,7 @@ type Writer struct {
 func (w Writer) ByHand() bool { return ByHand(w.Manager) }
 
 // Kubernetes reports whether a Kubernetes component made the change.
-func (w Writer) Kubernetes() bool { return components[w.Manager] }
+func (w Writer) Kubernetes() bool { return components.Has(w.Manager) }
 
 // ManualField is a field that a user set.
 type ManualField struct {

@@ -149,7 +149,7 @@ func byOpenShift(s stray) bool {
 		switch {
 		case m == "cluster-version-operator", m == "cluster-bootstrap", own && (openshift.Operator(m) || m == "machine-config-controller"):
 			found = true
-		case !components[m]:
+		case !components.Has(m):
 			return false
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -11,17 +13,17 @@ import (
 )
 
 // systemKinds are only written by nodes and the control plane.
-var systemKinds = map[string]bool{
-	"Node": true, "CSINode.storage.k8s.io": true, "CSIStorageCapacity.storage.k8s.io": true,
-	"VolumeAttachment.storage.k8s.io": true, "ResourceSlice.resource.k8s.io": true,
-}
+var systemKinds = sets.New(
+	"Node", "CSINode.storage.k8s.io", "CSIStorageCapacity.storage.k8s.io",
+	"VolumeAttachment.storage.k8s.io", "ResourceSlice.resource.k8s.io",
+)
 
 // components are the field managers of Kubernetes and its installers.
-var components = map[string]bool{
-	"kube-apiserver": true, "kube-controller-manager": true, "kube-scheduler": true, "kubelet": true, "kube-proxy": true,
-	"kubeadm": true, "cloud-controller-manager": true, "kube-aggregator": true, "apiextensions": true,
-	"api-priority-and-fairness-config-producer-v1": true, "api-priority-and-fairness-config-consumer-v1": true, "kwok": true,
-}
+var components = sets.New(
+	"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy",
+	"kubeadm", "cloud-controller-manager", "kube-aggregator", "apiextensions",
+	"api-priority-and-fairness-config-producer-v1", "api-priority-and-fairness-config-consumer-v1", "kwok",
+)
 
 const (
 	// simulatedProvisioner is the provisioner of the default StorageClass in local clusters.
@@ -52,7 +54,7 @@ var addons = map[string][]string{
 // ofSystem returns the reason if Kubernetes creates the object, or an empty string.
 func ofSystem(s stray) string {
 	switch {
-	case systemKinds[s.id.GroupKind().String()]:
+	case systemKinds.Has(s.id.GroupKind().String()):
 		return "written only by nodes and the control plane"
 	case bornWithNamespace(s.id):
 		return BornWithNamespace
@@ -146,7 +148,7 @@ func coreOfSystem(s stray) bool {
 // byComponents reports whether only Kubernetes components wrote the object.
 func byComponents(managers []string) bool {
 	for _, m := range managers {
-		if !components[m] {
+		if !components.Has(m) {
 			return false
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	ics "github.com/arran4/golang-ical"
+	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 // property is one content line of an event.
@@ -27,10 +28,10 @@ type component struct {
 }
 
 // wanted are the properties that are parsed. All others are skipped.
-var wanted = map[string]bool{
-	"UID": true, "SUMMARY": true, "DTSTART": true, "DTEND": true, "DURATION": true, "RRULE": true, "EXRULE": true,
-	"RDATE": true, "EXDATE": true, "STATUS": true, "TRANSP": true, "RECURRENCE-ID": true,
-}
+var wanted = sets.New(
+	"UID", "SUMMARY", "DTSTART", "DTEND", "DURATION", "RRULE", "EXRULE",
+	"RDATE", "EXDATE", "STATUS", "TRANSP", "RECURRENCE-ID",
+)
 
 // reader finds the events of a file. It tracks nesting itself, because the library does not limit
 // the depth and does not report the line of an error.
@@ -93,7 +94,7 @@ func (r *reader) read(number int, line string) error {
 	case len(r.open) == 0:
 		return fmt.Errorf("is %s outside of BEGIN:VCALENDAR and END:VCALENDAR", quote(line))
 	}
-	if !r.inEvent() || !wanted[name] {
+	if !r.inEvent() || !wanted.Has(name) {
 		return nil
 	}
 	if len(line) > maxLine {

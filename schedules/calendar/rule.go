@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teambition/rrule-go"
+	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 const (
@@ -26,10 +27,10 @@ type rule struct {
 }
 
 // parts are the parts that RFC 5545 defines. The library accepts more, but checks them less.
-var parts = map[string]bool{
-	"FREQ": true, "UNTIL": true, "COUNT": true, "INTERVAL": true, "WKST": true, "BYDAY": true, "BYMONTH": true, "BYMONTHDAY": true,
-	"BYYEARDAY": true, "BYWEEKNO": true, "BYSETPOS": true, "BYHOUR": true, "BYMINUTE": true, "BYSECOND": true,
-}
+var parts = sets.New(
+	"FREQ", "UNTIL", "COUNT", "INTERVAL", "WKST", "BYDAY", "BYMONTH", "BYMONTHDAY",
+	"BYYEARDAY", "BYWEEKNO", "BYSETPOS", "BYHOUR", "BYMINUTE", "BYSECOND",
+)
 
 func parseRule(text string, start stamp) (*rule, error) {
 	r := &rule{}
@@ -62,7 +63,7 @@ func (r *rule) split(text string) (rest string, seen map[string]bool, err error)
 	for _, part := range strings.Split(strings.TrimSuffix(strings.ToUpper(strings.TrimSpace(text)), ";"), ";") {
 		name, value, _ := strings.Cut(part, "=")
 		switch {
-		case !parts[name] || value == "":
+		case !parts.Has(name) || value == "":
 			return "", nil, fmt.Errorf("with the part %s, which is unknown", quote(part))
 		case seen[name]:
 			return "", nil, fmt.Errorf("with %s twice", name)

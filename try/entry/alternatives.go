@@ -6,12 +6,14 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // environmentDirs are the names of directories with one subdirectory for each cluster.
-var environmentDirs = map[string]bool{"clusters": true, "compiled": true, "env": true, "environments": true, "envs": true, "overlays": true}
+var environmentDirs = sets.New("clusters", "compiled", "env", "environments", "envs", "overlays")
 
 // clusters splits entry points into clusters, and returns those that use dir. An entry point belongs to the cluster of
 // its label, or to every cluster.
@@ -92,7 +94,7 @@ func environmentIn(e *entry) string {
 		segments = segments[:len(segments)-1]
 	}
 	for i := len(segments) - 1; i > 0; i-- {
-		if environmentDirs[segments[i-1]] && !shared.MatchString(segments[i]) {
+		if environmentDirs.Has(segments[i-1]) && !shared.MatchString(segments[i]) {
 			return segments[i]
 		}
 	}

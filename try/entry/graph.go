@@ -159,7 +159,7 @@ func (g graph) withoutBases(entries []*entry) []*entry {
 	libraries := map[string]bool{}
 	for p, parts := range g.includes {
 		for _, to := range parts {
-			if dir := path.Dir(to.path); to.form == kustomization && !Within(p.path, dir) && !environmentDirs[path.Base(dir)] {
+			if dir := path.Dir(to.path); to.form == kustomization && !Within(p.path, dir) && !environmentDirs.Has(path.Base(dir)) {
 				libraries[dir] = true
 			}
 		}

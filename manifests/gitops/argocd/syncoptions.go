@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
@@ -12,12 +14,12 @@ import (
 // withoutEffect are sync options that change nothing on a new cluster. Replace and Force are among
 // them: new objects are neither replaced nor forced. Objects that already exist on the new cluster
 // get the rendered fields by server-side apply.
-var withoutEffect = map[string]bool{
-	"Prune": true, "Delete": true, "PruneLast": true, "PrunePropagationPolicy": true,
-	"Replace": true, "Force": true, "SkipDryRunOnMissingResource": true,
-	"ApplyOutOfSyncOnly": true, "ClientSideApplyMigration": true, "FailOnSharedResource": true,
-	"RespectIgnoreDifferences": true, "CreateNamespace": true, "DisableDefaultKubectlValidate": true,
-}
+var withoutEffect = sets.New(
+	"Prune", "Delete", "PruneLast", "PrunePropagationPolicy",
+	"Replace", "Force", "SkipDryRunOnMissingResource",
+	"ApplyOutOfSyncOnly", "ClientSideApplyMigration", "FailOnSharedResource",
+	"RespectIgnoreDifferences", "CreateNamespace", "DisableDefaultKubectlValidate",
+)
 
 // syncOptions reads the sync options of one object. An object with ServerSideApply=false or
 // Validate=false is only created, because server-side apply could reject it.
@@ -29,7 +31,7 @@ func (r *reading) syncOptions() {
 			if r.rules.Write == manifests.WriteApply {
 				r.rules.Write = manifests.WriteCreate
 			}
-		case name == "ServerSideApply", name == "Validate", withoutEffect[name]:
+		case name == "ServerSideApply", name == "Validate", withoutEffect.Has(name):
 		default:
 			r.warn("unknown sync option %q is ignored", cut(option))
 		}

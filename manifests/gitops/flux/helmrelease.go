@@ -259,10 +259,7 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 		return nil, err
 	}
 	if r.keepsCRDs(spec.Install) {
-		x.IfAbsent = map[manifests.ID]bool{}
-		for _, o := range chart.CRDs {
-			x.IfAbsent[o.ID()] = true
-		}
+		x.IfAbsent = manifests.IDSet(chart.CRDs)
 		for _, o := range chart.Objects { // a template overwrites
 			delete(x.IfAbsent, o.ID())
 		}

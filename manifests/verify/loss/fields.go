@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -98,7 +99,7 @@ var passing = []string{
 func handMade(l *verify.Live) []Field {
 	owned := l.Class == verify.Derived && len(l.Owners) > 0
 	if l.Class != verify.System && l.Class != verify.Expected && !owned && l.Reason != verify.Altered ||
-		shortLived[l.ID.GroupKind().String()] {
+		shortLived.Has(l.ID.GroupKind().String()) {
 		return nil
 	}
 	out := unrecorded(l)
@@ -128,10 +129,10 @@ func unrecorded(l *verify.Live) []Field {
 }
 
 // shortLived kinds are replaced all the time.
-var shortLived = map[string]bool{
-	"Node": true, "Pod": true, "Endpoints": true, "EndpointSlice.discovery.k8s.io": true,
-	"ReplicaSet.apps": true, "ControllerRevision.apps": true, "Job.batch": true,
-}
+var shortLived = sets.New(
+	"Node", "Pod", "Endpoints", "EndpointSlice.discovery.k8s.io",
+	"ReplicaSet.apps", "ControllerRevision.apps", "Job.batch",
+)
 
 // brought reports whether an object was installed with the cluster. Installers also use tools
 // for manual changes, so only later edits count as manual. kubeadm has its own field manager.

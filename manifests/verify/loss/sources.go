@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
@@ -15,13 +16,13 @@ import (
 // wholeKinds are read with all their fields: volumes, Services that may serve them,
 // ServiceAccounts without managedFields, HelmReleases for their release, and ReplicaSets for their images. Workloads that may
 // store data on nodes and custom resources that represent external data are also read completely.
-var wholeKinds = map[string]bool{
-	"ServiceAccount": true, "Service": true, "PersistentVolume": true, "PersistentVolumeClaim": true, helmRelease: true,
-	replicaSet: true,
-}
+var wholeKinds = sets.New(
+	"ServiceAccount", "Service", "PersistentVolume", "PersistentVolumeClaim", helmRelease,
+	replicaSet,
+)
 
 func whole(gk schema.GroupKind, categories []string) bool {
-	return wholeKinds[gk.String()] || kinds.Of(gk).DataOnNodes || holdsOutside(gk, categories) != nil || counted(gk)
+	return wholeKinds.Has(gk.String()) || kinds.Of(gk).DataOnNodes || holdsOutside(gk, categories) != nil || counted(gk)
 }
 
 // needed reports whether all fields of an object are needed. For workloads, this is only the
