@@ -242,9 +242,9 @@ func (d *driver) bounded(id manifests.ID, a *attempt, changed string) error {
 	case d.times[id] >= mostTimes+2*len(d.attempt) && changed != "":
 		return fmt.Errorf("%s: %s keeps changing its own input: after %d renderings, %s changed again; "+
 			"set a fixed value in one of the units in this loop", a.origin, unitName(id), d.times[id], changed)
-	case a.depth > b.Depth:
+	case a.depth > maxDepth:
 		return fmt.Errorf("%s: %s is nested %d levels deep; at most %d are allowed: add a path that is closer to it",
-			a.origin, unitName(id), a.depth, b.Depth)
+			a.origin, unitName(id), a.depth, maxDepth)
 	case len(d.attempt) >= b.Units && d.attempt[id] == nil:
 		return fmt.Errorf("%s: %s: more than %d units in all", a.origin, unitName(id), b.Units)
 	case len(d.turns) > 4*b.Units:

@@ -132,10 +132,11 @@ func WithSecrets(list []BootstrapSecret, ids ...manifests.ID) []BootstrapSecret 
 	return list
 }
 
+// maxDepth limits how deep definitions may render other definitions.
+const maxDepth = 10
+
 // Bounds limit an expansion. Zero values mean the defaults.
 type Bounds struct {
-	// Depth limits how deep definitions may render other definitions. Default 10.
-	Depth int
 	// Units limits the number of units. Default 2,000.
 	Units int
 	// Objects limits the number of objects. Default 100,000.
@@ -147,7 +148,6 @@ type Bounds struct {
 }
 
 func (b Bounds) withDefaults() Bounds {
-	b.Depth = cmp.Or(b.Depth, 10)
 	b.Units = cmp.Or(b.Units, 2_000)
 	b.Objects = cmp.Or(b.Objects, 100_000)
 	b.Repositories = cmp.Or(b.Repositories, 32)

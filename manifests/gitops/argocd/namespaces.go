@@ -15,7 +15,7 @@ import (
 func (x *expansion) namespace() *manifests.Object {
 	policy := x.app.Spec.SyncPolicy
 	name := x.app.Spec.Destination.Namespace
-	if name == "" || !hasOption(policy.SyncOptions, "CreateNamespace", "true") {
+	if name == "" || !createsNamespace(policy.SyncOptions) {
 		return nil
 	}
 	for _, o := range x.objects {

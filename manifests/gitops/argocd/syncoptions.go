@@ -66,13 +66,12 @@ func SyncsAutomatically(application manifests.Object) bool {
 	return decode(application, &app) == nil && app.Spec.SyncPolicy.automatic()
 }
 
-// hasOption reports whether an Application sets an option to a value. The last occurrence wins.
-func hasOption(all []string, name, value string) bool {
-	found := false
+// createsNamespace reports whether the sync options have CreateNamespace=true. The last occurrence wins.
+func createsNamespace(all []string) (creates bool) {
 	for _, option := range all {
-		if n, v, _ := strings.Cut(strings.TrimSpace(option), "="); n == name {
-			found = v == value
+		if name, value, _ := strings.Cut(strings.TrimSpace(option), "="); name == "CreateNamespace" {
+			creates = value == "true"
 		}
 	}
-	return found
+	return creates
 }
