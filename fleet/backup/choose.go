@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -153,9 +154,8 @@ func (c choice) addNames(namespace string, value any) {
 			c.addNames(namespace, item)
 		}
 	case map[string]any:
-		name, _ := v["name"].(string)
 		if other, ok := v["namespace"].(string); ok {
-			c.addNames(other, name)
+			c.addNames(other, nested.String(v, "name"))
 		}
 		for _, field := range v {
 			c.addNames(namespace, field)

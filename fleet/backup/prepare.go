@@ -196,8 +196,7 @@ func renumber(o *object, current int64, path ...string) {
 func forgetGenerations(status any) {
 	fields, _ := status.(map[string]any)
 	delete(fields, "observedGeneration")
-	conditions, _ := fields["conditions"].([]any)
-	for _, condition := range conditions {
+	for _, condition := range nested.Maps(fields, "conditions") {
 		forgetGenerations(condition)
 	}
 }
@@ -351,11 +350,11 @@ func (r renamed) in(saved *object) *object {
 		r.replace(o.Object["spec"])
 		r.replace(o.Object["status"])
 	}
-	metadata, _ := o.Object["metadata"].(map[string]any)
+	metadata := nested.Map(o.Object, "metadata")
 	r.replace(metadata["ownerReferences"])
 	r.replace(metadata["managedFields"])
 	for _, field := range []string{"labels", "annotations"} {
-		values, _ := metadata[field].(map[string]any)
+		values := nested.Map(metadata, field)
 		for key, value := range values {
 			if strings.HasPrefix(key, keys.Prefix) {
 				values[key] = r.replace(value)

@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	k8slabels "k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -287,9 +288,7 @@ func (m *Management) link(ctx context.Context, want *object) error {
 		return nil
 	}
 	return m.change(ctx, want, func(live *object) error {
-		annotations := map[string]string{}
-		maps.Copy(annotations, live.GetAnnotations())
-		maps.Copy(annotations, want.GetAnnotations())
+		annotations := k8slabels.Merge(live.GetAnnotations(), want.GetAnnotations())
 		if kindOf(want) == runKind {
 			// It keeps the old UID, so that the run is refused as a copy if it ever loses its status.
 			annotations[keys.AnnotationRequestUID] = live.GetAnnotations()[keys.AnnotationRequestUID]

@@ -1,6 +1,7 @@
 package httpclient
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -122,9 +123,6 @@ var standardPorts = map[string]string{"http": "80", "https": "443", "socks5": "1
 
 // HostPort returns the host and port of a URL. The port defaults to that of the scheme.
 func HostPort(u *url.URL) string {
-	port := u.Port()
-	if port == "" {
-		port = standardPorts[u.Scheme]
-	}
+	port := cmp.Or(u.Port(), standardPorts[u.Scheme])
 	return net.JoinHostPort(u.Hostname(), port)
 }

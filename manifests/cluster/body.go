@@ -96,8 +96,7 @@ func dropPlaceholder(definition map[string]any) {
 	// Copy only the maps on the path, because a definition can be large.
 	at := definition
 	for _, field := range path[:len(path)-1] {
-		below := nested.Map(at, field)
-		below = maps.Clone(below)
+		below := maps.Clone(nested.Map(at, field))
 		at[field] = below
 		at = below
 	}

@@ -62,8 +62,7 @@ func valuesOf(object, fields map[string]any) map[string]any {
 	for name, field := range fields {
 		values[name] = object[name]
 		if inner, isMap := field.(map[string]any); isMap {
-			below := nested.Map(object, name)
-			values[name] = valuesOf(below, inner)
+			values[name] = valuesOf(nested.Map(object, name), inner)
 		}
 	}
 	return values

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
@@ -87,15 +88,13 @@ func collectRepositories(value any, named map[string]*namedRepository, depth int
 			collectRepositories(element, named, depth+1)
 		}
 	case map[string]any:
-		url, _ := v["repoURL"].(string)
-		chart, _ := v["chart"].(string)
-		if url != "" && chart == "" && !strings.Contains(url, "{{") && !strings.HasPrefix(url, "oci://") {
+		url := nested.String(v, "repoURL")
+		if url != "" && nested.String(v, "chart") == "" && !strings.Contains(url, "{{") && !strings.HasPrefix(url, "oci://") {
 			key := flux.CanonicalURL(url)
 			if named[key] == nil {
 				named[key] = &namedRepository{url: url}
 			}
-			p, _ := v["path"].(string)
-			named[key].paths = append(named[key].paths, p)
+			named[key].paths = append(named[key].paths, nested.String(v, "path"))
 		}
 		for _, element := range v {
 			collectRepositories(element, named, depth+1)

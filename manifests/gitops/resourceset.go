@@ -1,6 +1,7 @@
 package gitops
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -158,7 +159,7 @@ func (spec resourceSetSpec) inputs(def manifests.Object, where string, s flux.St
 		all = append(all, provided(values, def))
 	}
 	for i, from := range spec.InputsFrom {
-		name, _ := from["name"].(string)
+		name := nested.String(from, "name")
 		id := manifests.NewID(inputProvider, def.GetNamespace(), name)
 		provider, known := s.Get(id)
 		var content map[string]any
@@ -266,10 +267,7 @@ func (spec resourceSetSpec) order(def manifests.Object, where string, d *declara
 	for i, dep := range spec.DependsOn {
 		group, _, _ := strings.Cut(dep.APIVersion, "/")
 		gk := schema.GroupKind{Group: group, Kind: dep.Kind}
-		id := manifests.ID{Group: group, Kind: dep.Kind, Namespace: dep.Namespace, Name: dep.Name}
-		if id.Namespace == "" {
-			id.Namespace = def.GetNamespace()
-		}
+		id := manifests.ID{Group: group, Kind: dep.Kind, Namespace: cmp.Or(dep.Namespace, def.GetNamespace()), Name: dep.Name}
 		switch {
 		case gk == resourceSet || flux.Defines(gk):
 			d.Unit.After = append(d.Unit.After, manifests.Dependency{Unit: unitName(id), Reason: "spec.dependsOn"})

@@ -89,7 +89,7 @@ func machineConfig(u *unstructured.Unstructured, env Environment) Assessment {
 	if env.Simulated {
 		return notProvable("the Machine Config Operator does not run on a simulated cluster")
 	}
-	pools := manifests.ID{Group: openshift.MachineConfigPool.Group, Kind: openshift.MachineConfigPool.Kind}
+	pools := manifests.NewID(openshift.MachineConfigPool, "", "")
 	return Assessment{Follows: pools, Config: &NodeConfig{name: u.GetName(), labels: u.GetLabels()}}.Following(nil)
 }
 

@@ -100,7 +100,7 @@ var blocking = map[schema.GroupKind]bool{
 }
 
 func contradiction(c *checker, it, needed *item, severity Severity, how string) {
-	if needed == nil || needed == it || needed.Origin.Unit != it.Origin.Unit || it.Rules != nil && it.Rules.NotAwaited {
+	if needed == nil || needed == it || needed.Origin.Unit != it.Origin.Unit || it.EffectiveRules().NotAwaited {
 		return
 	}
 	first, ok := placed(it)

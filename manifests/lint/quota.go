@@ -83,8 +83,7 @@ func quotas(c *checker) {
 		if nested.Field(it.Spec, "scopes") != nil || nested.Field(it.Spec, "scopeSelector") != nil {
 			continue
 		}
-		hard := nested.Map(it.Spec, "hard")
-		for name, value := range sortedmap.All(hard) {
+		for name, value := range sortedmap.All(nested.Map(it.Spec, "hard")) {
 			most, ok := quantity(value)
 			if !ok {
 				continue

@@ -104,7 +104,7 @@ func retiredImages(c *checker) {
 // runsJobsLater reports whether an object is a required CronJob that is not suspended. A run does not wait for it,
 // but its Jobs fail on the new cluster.
 func runsJobsLater(it *item) bool {
-	optional := it.Rules != nil && it.Rules.Optional
+	optional := it.EffectiveRules().Optional
 	return it.ID.Kind == "CronJob" && !optional && !nested.Bool(it.Spec, "suspend")
 }
 

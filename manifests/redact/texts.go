@@ -93,8 +93,7 @@ var ordinary = regexp.MustCompile(`^([a-z]{1,12}(-[a-z]{1,8})?|([a-z-]+\.)+[a-z]
 // AddSecret adds the values in data and stringData of a Secret.
 func (t *Texts) AddSecret(secret *unstructured.Unstructured) {
 	for _, field := range []string{"data", "stringData"} {
-		entries := nested.Map(secret.Object, field)
-		for _, v := range entries {
+		for _, v := range nested.Map(secret.Object, field) {
 			text, _ := v.(string)
 			if plain, err := base64.StdEncoding.DecodeString(text); field == "data" && err == nil {
 				t.Add(text)

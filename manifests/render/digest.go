@@ -80,9 +80,7 @@ func Digest(objects []manifests.Object) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		var length [8]byte
-		binary.BigEndian.PutUint64(length[:], uint64(len(text)))
-		sum.Write(length[:])
+		sum.Write(binary.BigEndian.AppendUint64(nil, uint64(len(text))))
 		sum.Write(text)
 	}
 	return hex.EncodeToString(sum.Sum(nil)), nil

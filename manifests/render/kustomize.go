@@ -183,7 +183,7 @@ func (s *survey) origin(res *resource.Resource, content map[string]any) manifest
 	origin := manifests.Origin{Unit: s.unit, File: s.root}
 	metadata := nested.Map(content, "metadata")
 	annotations := nested.Map(metadata, "annotations")
-	text, _ := annotations[originAnnotation].(string)
+	text := nested.String(annotations, originAnnotation)
 	if text != "" && !s.keepOrigin {
 		delete(annotations, originAnnotation)
 		if len(annotations) == 0 {

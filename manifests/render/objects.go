@@ -149,8 +149,8 @@ func (i item) local() bool {
 // types returns apiVersion and kind. If they are missing, the error suggests what the document may
 // be.
 func (i item) types() (apiVersion, kind string, err error) {
-	apiVersion, _ = i.content["apiVersion"].(string)
-	kind, _ = i.content["kind"].(string)
+	apiVersion = nested.String(i.content, "apiVersion")
+	kind = nested.String(i.content, "kind")
 	switch {
 	case apiVersion == "" && kind == "":
 		return "", "", i.fault("has neither apiVersion nor kind, so it is not a Kubernetes object: " +

@@ -10,6 +10,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/kyaml/kio"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // resourceFiles are the files with the objects of a build. It finds the line of each object, and prepares the files for kustomize.
@@ -199,7 +201,7 @@ func (o outline) add(file string, d document, n *yaml.Node) error {
 		}
 	}
 	i.content["metadata"] = metadata
-	name, _ := metadata["name"].(string)
+	name := nested.String(metadata, "name")
 	if err := i.check(kind); err != nil && !strings.Contains(name, "${") { // checked when it is replaced
 		return err
 	}

@@ -64,7 +64,7 @@ func entryKey(entry any) string {
 // with which an operator restarts pods.
 func routine(path []string, entry any) bool {
 	fields, _ := entry.(map[string]any)
-	name, _ := fields["name"].(string)
+	name := nested.String(fields, "name")
 	if path[len(path)-1] == "env" {
 		prefixes := kinds.Collect(func(p *kinds.Product) []string { return p.EnvPrefixes })
 		return text.HasAnyPrefix(name, prefixes...)

@@ -72,7 +72,7 @@ func excused(o manifests.Object) string {
 }
 
 func createdOnly(o manifests.Object) bool {
-	return o.Rules != nil && o.Rules.Write == manifests.WriteCreate || restores(o)
+	return o.EffectiveRules().Write == manifests.WriteCreate || restores(o)
 }
 
 // whyCreatedOnly returns the rule by which an object can differ from its manifest.

@@ -155,10 +155,7 @@ func (c *Clusters) claim(ctx context.Context, cluster *clusterv1.Cluster, stamp 
 		return nil
 	}
 	before := cluster.DeepCopy()
-	if cluster.Annotations == nil {
-		cluster.Annotations = map[string]string{}
-	}
-	cluster.Annotations[keys.AnnotationRun] = string(stamp.Run)
+	metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, keys.AnnotationRun, string(stamp.Run))
 	cluster.Annotations[keys.AnnotationEpoch] = strconv.FormatInt(stamp.Epoch, 10)
 	for name, value := range c.Labels {
 		metav1.SetMetaDataLabel(&cluster.ObjectMeta, name, value)

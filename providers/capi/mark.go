@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -93,10 +94,7 @@ func start(cluster *clusterv1.Cluster, kubeSystem types.UID) {
 		cluster.Spec.Paused = nil
 	}
 	delete(cluster.Annotations, keys.AnnotationUnstarted)
-	if cluster.Annotations == nil {
-		cluster.Annotations = map[string]string{}
-	}
-	cluster.Annotations[keys.AnnotationIncarnation] = strings.TrimSuffix(string(cluster.UID)+"/"+string(kubeSystem), "/")
+	metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, keys.AnnotationIncarnation, strings.TrimSuffix(string(cluster.UID)+"/"+string(kubeSystem), "/"))
 }
 
 // adopted reports whether a user allowed Refloat to delete this Cluster.
@@ -177,10 +175,7 @@ func (c *Clusters) MarkActive(ctx context.Context, inc Incarnation, epoch int64,
 		return nil
 	}
 	before := cluster.DeepCopy()
-	if cluster.Annotations == nil {
-		cluster.Annotations = map[string]string{}
-	}
-	cluster.Annotations[keys.AnnotationActiveEpoch] = strconv.FormatInt(epoch, 10)
+	metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, keys.AnnotationActiveEpoch, strconv.FormatInt(epoch, 10))
 	cluster.Annotations[keys.AnnotationActive] = strconv.FormatBool(serves)
 	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
 	return unlessChanged(c.Destroyer.Patch(ctx, cluster, patch), inc, "mark")

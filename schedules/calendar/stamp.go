@@ -1,6 +1,7 @@
 package calendar
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -76,10 +77,7 @@ func parseStamp(value string) (stamp, error) {
 
 // in returns the time zone of the stamp, or zone if it has none.
 func (s stamp) in(zone *time.Location) *time.Location {
-	if s.zone != nil {
-		return s.zone
-	}
-	return zone
+	return cmp.Or(s.zone, zone)
 }
 
 // instant returns when the local time in a zone first reaches or passes a time.

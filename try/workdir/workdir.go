@@ -34,7 +34,7 @@ func Create(ctx context.Context, say func(string, ...any)) (work string, release
 		return "", nil, errors.Join(err, os.RemoveAll(work))
 	}
 	return work, func() error {
-		defer func() { _ = claim.Release() }()
+		defer claim.Release()
 		return remove(ctx, say, work)
 	}, nil
 }

@@ -1,6 +1,7 @@
 package rehearsal
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -156,10 +157,7 @@ func (s *stage) create(ctx context.Context, o manifests.Object, r cluster.Resour
 	if err != nil {
 		return fmt.Errorf("encode the object: %w", err)
 	}
-	name := o.GetName()
-	if name == "" {
-		name = o.GetGenerateName() + "x"
-	}
+	name := cmp.Or(o.GetName(), o.GetGenerateName()+"x")
 	w := cluster.Write{Resource: r, Namespace: namespace, Name: name, Body: body, Manager: o.Manager(), DryRun: true}
 	for attempt := range attempts {
 		if s.silent.Load() {

@@ -167,7 +167,7 @@ func (l local) fillGaps(ctx context.Context, objects []manifests.Object, custom 
 
 // Exempt reports whether an object is not rehearsed, because it is not created or can fail.
 func Exempt(o manifests.Object) bool {
-	return o.Rules != nil && (o.Rules.Write == manifests.WriteNever || o.Rules.Optional) || render.Sealed(o.Object)
+	return o.NeverWritten() || o.EffectiveRules().Optional || render.Sealed(o.Object)
 }
 
 func summary(objects []manifests.Object, verdicts []verdict) *Result {

@@ -76,9 +76,9 @@ func Dispensable(o manifests.Object) string {
 		return "it has no replicas now"
 	case nested.Bool(spec, "suspend"):
 		return "it is suspended now"
-	case o.Rules != nil && o.Rules.Optional:
+	case o.EffectiveRules().Optional:
 		return "the object is optional"
-	case o.Rules != nil && o.Rules.HealthIgnored:
+	case o.EffectiveRules().HealthIgnored:
 		return "its health is ignored"
 	case o.GroupKind() == schema.GroupKind{Group: "batch", Kind: "CronJob"}:
 		return "a run does not wait for its Jobs"

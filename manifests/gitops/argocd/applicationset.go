@@ -163,7 +163,7 @@ func (s *set) application(template map[string]any, p params) (manifests.Object, 
 		}
 	}
 	metadata := nested.Map(app, "metadata")
-	name, _ := metadata["name"].(string)
+	name := nested.String(metadata, "name")
 	switch {
 	case name == "":
 		return manifests.Object{}, errors.New("spec.template.metadata.name is empty")

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 )
@@ -145,11 +146,10 @@ func (s *set) merge(body map[string]any, depth int) ([]params, error) {
 	if err != nil {
 		return nil, fmt.Errorf("merge: %w", err)
 	}
-	raw, _ := body["mergeKeys"].([]any)
 	var keys []string
-	for _, k := range raw {
-		if text, ok := k.(string); ok && !slices.Contains(keys, text) {
-			keys = append(keys, text)
+	for _, key := range nested.Strings(body, "mergeKeys") {
+		if !slices.Contains(keys, key) {
+			keys = append(keys, key)
 		}
 	}
 	if len(keys) == 0 {

@@ -12,6 +12,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -120,7 +121,7 @@ func (s *set) list(body map[string]any) ([]params, error) {
 		}
 		all = append(all, m)
 	}
-	text, _ := body["elementsYaml"].(string)
+	text := nested.String(body, "elementsYaml")
 	if text == "" {
 		return all, nil
 	}
@@ -181,7 +182,7 @@ func (s *set) clusters(body map[string]any) ([]params, error) {
 	if len(known) == 0 && !selector.empty() {
 		s.warn("selects clusters by label, but no cluster Secret is known: add them to spec.bootstrapSecrets of the plan")
 	}
-	if flat, _ := body["flatList"].(bool); flat {
+	if nested.Bool(body, "flatList") {
 		return []params{{"clusters": all}}, nil
 	}
 	return all, nil

@@ -37,8 +37,8 @@ func gitItems(value any, field string) ([]gitItem, error) {
 
 // git returns directories of a repository, or the content of files in it.
 func (s *set) git(body map[string]any) ([]params, error) {
-	url, _ := body["repoURL"].(string)
-	revision, _ := body["revision"].(string)
+	url := nested.String(body, "repoURL")
+	revision := nested.String(body, "revision")
 	if url == "" {
 		return nil, errors.New("repoURL is missing")
 	}
@@ -57,7 +57,7 @@ func (s *set) git(body map[string]any) ([]params, error) {
 	if err != nil {
 		return nil, err
 	}
-	prefix, _ := body["pathParamPrefix"].(string)
+	prefix := nested.String(body, "pathParamPrefix")
 	var all []params
 	if len(directories) > 0 {
 		all, err = s.gitDirectories(tree, directories, prefix)

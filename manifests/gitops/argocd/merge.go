@@ -21,8 +21,7 @@ func mergePatch(target map[string]any, patch map[string]any) map[string]any {
 		case value == nil:
 			delete(target, key)
 		case isMap:
-			below := nested.Map(target, key)
-			target[key] = mergePatch(below, sub)
+			target[key] = mergePatch(nested.Map(target, key), sub)
 		default:
 			target[key] = value
 		}

@@ -66,8 +66,7 @@ const anything = "encrypted"
 func placeholders(o manifests.Object) map[string][]byte {
 	data := map[string][]byte{}
 	for _, field := range []string{"data", "stringData"} {
-		entries := nested.Map(o.Object, field)
-		for key := range entries {
+		for key := range nested.Map(o.Object, field) {
 			data[key] = []byte(anything)
 		}
 	}

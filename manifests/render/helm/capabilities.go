@@ -81,7 +81,7 @@ func APIVersionsOf(objects []manifests.Object) []string {
 			continue
 		}
 		for _, m := range nested.Maps(o.Object, "spec", "versions") {
-			name, _ := m["name"].(string)
+			name := nested.String(m, "name")
 			if served, isBool := m["served"].(bool); name != "" && (served || !isBool) {
 				all = appendVersions(all, defined, name)
 			}

@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -179,9 +180,4 @@ func lastOf(fields []Field) Writer {
 	return slices.MaxFunc(fields, func(a, b Field) int { return timeOf(a.By).Compare(timeOf(b.By)) }).By
 }
 
-func timeOf(w Writer) time.Time {
-	if w.Time == nil {
-		return time.Time{}
-	}
-	return *w.Time
-}
+func timeOf(w Writer) time.Time { return ptr.Deref(w.Time, time.Time{}) }

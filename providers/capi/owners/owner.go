@@ -32,7 +32,7 @@ func (o Owner) entries() (all []entry) {
 	inventory, _, _ := unstructured.NestedSlice(o.Object, "status", "inventory", "entries")
 	for _, raw := range append(resources, inventory...) {
 		fields, _ := raw.(map[string]any)
-		text := func(field string) string { s, _ := fields[field].(string); return s }
+		text := func(field string) string { return nested.String(fields, field) }
 		if id := strings.Split(text("id"), "_"); len(id) == 4 {
 			all = append(all, entry{id[0], id[1], id[2], id[3]})
 		} else {

@@ -8,6 +8,8 @@ import (
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // Isolated returns an InputError if a drill's cluster could share something with the live one: an
@@ -44,7 +46,7 @@ func (m *Manifests) authority(src Source) secret.Purpose {
 		return ""
 	}
 	name := src.Object.GetName()
-	kind, _ := src.Object.Object["type"].(string)
+	kind := nested.String(src.Object.Object, "type")
 	purposes := []secret.Purpose{
 		secret.ClusterCA,
 		secret.ServiceAccount,

@@ -30,8 +30,7 @@ func (r *renamer) learn(p part) {
 	}
 	r.names[KeyOf(u)] = name
 	for field, kind := range written {
-		into := nested.Map(p.object, "spec", "operatorSpec", field)
-		for _, raw := range into {
+		for _, raw := range nested.Map(p.object, "spec", "operatorSpec", field) {
 			if one, _ := raw.(map[string]any); text(one["name"]) != "" {
 				r.names[Key{schema.GroupKind{Kind: kind}, text(one["name"])}] = r.rename(text(one["name"]))
 			}
