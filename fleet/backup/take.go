@@ -187,12 +187,12 @@ func (m *Management) Changed(ctx context.Context) (<-chan struct{}, error) {
 	k[definitionKind] = false
 	changed := make(chan struct{}, len(k))
 	for kind := range k {
-		list := &metav1.PartialObjectMetadataList{}
-		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+		list, listKind := &metav1.PartialObjectMetadataList{}, kind.GroupVersion().WithKind(kind.Kind+"List")
+		list.SetGroupVersionKind(listKind)
 		if err := m.Client.List(ctx, list, client.Limit(1)); err != nil {
 			return nil, fmt.Errorf("list %s: %w", kind.GroupKind(), err)
 		}
-		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+		list.SetGroupVersionKind(listKind)
 		w, err := m.Client.Watch(ctx, list, &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: list.ResourceVersion}})
 		if err != nil {
 			return nil, fmt.Errorf("watch %s: %w", kind.GroupKind(), err)

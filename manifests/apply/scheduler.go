@@ -173,12 +173,16 @@ func (s *scheduler) open(i int, set gates) {
 	}
 	n.observed |= fresh
 	for _, d := range n.dependants {
-		if bit(d.gate)&fresh == 0 {
-			continue
+		if bit(d.gate)&fresh != 0 {
+			s.meet(d.node)
 		}
-		if s.nodes[d.node].pending--; s.nodes[d.node].pending == 0 {
-			s.release(d.node)
-		}
+	}
+}
+
+// meet counts one need of a node as met, and releases the node after the last.
+func (s *scheduler) meet(i int) {
+	if s.nodes[i].pending--; s.nodes[i].pending == 0 {
+		s.release(i)
 	}
 }
 
@@ -194,9 +198,7 @@ func (s *scheduler) giveUp(i int) (stranded []int) {
 		case d.hard:
 			stranded = append(stranded, d.node)
 		default:
-			if s.nodes[d.node].pending--; s.nodes[d.node].pending == 0 {
-				s.release(d.node)
-			}
+			s.meet(d.node)
 		}
 	}
 	return stranded

@@ -23,7 +23,8 @@ func isKustomizationName(name string) bool {
 	return slices.Contains(KustomizationNames, name)
 }
 
-func isManifestName(name string) bool {
+// IsManifestName reports whether a file has the extension of YAML or JSON.
+func IsManifestName(name string) bool {
 	switch path.Ext(name) {
 	case ".yaml", ".yml", ".json":
 		return true
@@ -60,7 +61,7 @@ func (r *renderer) ignoredBelow(dir string) func(string, fs.DirEntry) bool {
 	applies := r.options.Ignored != nil && !r.options.Ignored(dir, true)
 	return func(name string, d fs.DirEntry) bool {
 		// A later pattern may include files of an ignored directory again.
-		if !applies || !isManifestName(name) && !(d.IsDir() && r.hasKustomization(name)) || !r.options.Ignored(name, d.IsDir()) {
+		if !applies || !IsManifestName(name) && !(d.IsDir() && r.hasKustomization(name)) || !r.options.Ignored(name, d.IsDir()) {
 			return false
 		}
 		r.warnings.addf("%s: skipped the manifests that a .sourceignore excludes", dir)
@@ -70,7 +71,7 @@ func (r *renderer) ignoredBelow(dir string) func(string, fs.DirEntry) bool {
 
 // enter decides whether a directory is walked or built.
 func (r *renderer) enter(all *found, dir string) error {
-	if chart := path.Join(dir, "Chart.yaml"); isFile(r.files, chart) {
+	if chart := path.Join(dir, "Chart.yaml"); IsFile(r.files, chart) {
 		all.files = append(all.files, chart) // the error for it explains that this is a chart; its templates may not cause one
 		return fs.SkipDir
 	}
@@ -89,7 +90,8 @@ func (r *renderer) enter(all *found, dir string) error {
 	return nil
 }
 
-func isFile(files fs.FS, name string) bool {
+// IsFile reports whether a name is that of a regular file.
+func IsFile(files fs.FS, name string) bool {
 	info, err := fs.Stat(files, name)
 	return err == nil && info.Mode().IsRegular()
 }
@@ -100,7 +102,7 @@ func (r *renderer) consider(all *found, name string, d fs.DirEntry) error {
 	case d.Type()&fs.ModeSymlink != 0:
 		info, err := fs.Stat(r.files, name)
 		if err != nil {
-			if isManifestName(name) {
+			if IsManifestName(name) {
 				return inputErrorf(name, 0, "the symbolic link cannot be followed: %v", PathCause(err))
 			}
 			return nil
@@ -115,7 +117,7 @@ func (r *renderer) consider(all *found, name string, d fs.DirEntry) error {
 	case !d.Type().IsRegular():
 		return nil
 	}
-	if isManifestName(name) {
+	if IsManifestName(name) {
 		if len(all.files) >= maxFiles {
 			return inputErrorf(name, 0, "more than %d files: use a smaller directory", maxFiles)
 		}

@@ -143,7 +143,7 @@ func (j *jail) content(name string) ([]byte, error) {
 
 // substituted replaces variables in files that look like manifests or kustomizations.
 func (r *renderer) substituted(name string, content []byte) ([]byte, error) {
-	if r.options.Variables == nil || (!isManifestName(name) && !isKustomizationName(path.Base(name))) {
+	if r.options.Variables == nil || (!IsManifestName(name) && !isKustomizationName(path.Base(name))) {
 		return content, nil
 	}
 	return substitute(name, 1, content, r.options, maxFileBytes)

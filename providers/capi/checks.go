@@ -78,18 +78,11 @@ func (c *Checks) Offered(ctx context.Context, m *template.Manifests) (*Offer, er
 	if key.Name == "" || wanted == "" || m.Holds("ClusterClass", key.Name) {
 		return nil, nil
 	}
-	class := &clusterv1.ClusterClass{}
-	err := c.clusters.Reader.Get(ctx, key, class)
-	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
-		return nil, nil
+	class, err := c.clusters.class(ctx, key)
+	if err != nil || len(class.KubernetesVersions) == 0 {
+		return nil, err
 	}
-	if err != nil {
-		return nil, fmt.Errorf("read ClusterClass %s: %w", key, err)
-	}
-	if len(class.Spec.KubernetesVersions) == 0 {
-		return nil, nil
-	}
-	return &Offer{Class: key.String(), Wanted: wanted, Versions: class.Spec.KubernetesVersions}, nil
+	return &Offer{Class: key.String(), Wanted: wanted, Versions: class.KubernetesVersions}, nil
 }
 
 // SecretsStay returns a RefusedError if a plan names a Secret of the manifests, which would be deleted with the

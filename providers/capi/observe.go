@@ -228,16 +228,19 @@ func (c *Clusters) gates(ctx context.Context, cluster *clusterv1.Cluster) ([]clu
 	if len(cluster.Spec.AvailabilityGates) > 0 || !topology.IsDefined() || topology.ClassRef.Name == "" {
 		return cluster.Spec.AvailabilityGates, nil
 	}
-	key := cluster.GetClassKey()
+	class, err := c.class(ctx, cluster.GetClassKey())
+	return class.AvailabilityGates, err
+}
+
+// class reads the spec of a ClusterClass. It is empty if Refloat may not read the class, or if the class
+// is missing, which Cluster API reports in its own conditions.
+func (c *Clusters) class(ctx context.Context, key types.NamespacedName) (clusterv1.ClusterClassSpec, error) {
 	class := &clusterv1.ClusterClass{}
 	err := c.Reader.Get(ctx, key, class)
-	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
-		return nil, nil // Cluster API reports the missing class in its own conditions
+	if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
+		return class.Spec, fmt.Errorf("read ClusterClass %s: %w", key, err)
 	}
-	if err != nil {
-		return nil, fmt.Errorf("read ClusterClass %s: %w", key, err)
-	}
-	return class.Spec.AvailabilityGates, nil
+	return class.Spec, nil
 }
 
 // MarkApplied sets a condition on the Cluster that can be used in its availabilityGates. Cluster

@@ -98,13 +98,7 @@ func (j *sourceJob) manifests(o *directoryOptions) ([]string, error) {
 	return files, err
 }
 
-func isManifest(file string) bool {
-	switch path.Ext(file) {
-	case ".yaml", ".yml", ".json", ".jsonnet":
-		return true
-	}
-	return false
-}
+func isManifest(file string) bool { return render.IsManifestName(file) || isJsonnet(file) }
 
 // wanted reports whether the file is a manifest and does not contain skipMarker.
 func (j *sourceJob) wanted(file string) (bool, error) {

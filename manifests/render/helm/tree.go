@@ -14,8 +14,7 @@ import (
 
 // IsChart reports whether a directory contains a Chart.yaml.
 func IsChart(files fs.FS, dir string) bool {
-	info, err := fs.Stat(files, path.Join(dir, "Chart.yaml"))
-	return err == nil && info.Mode().IsRegular()
+	return render.IsFile(files, path.Join(dir, "Chart.yaml"))
 }
 
 // TreeOptions configure FromFS.
