@@ -2,13 +2,13 @@ package drill
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -36,7 +36,7 @@ func beginsWith(prefixes func(*kinds.Product) []string, s string) bool {
 // uncloud removes the annotations of cloud load balancers and reports whether there were any.
 func uncloud(d *draft, i int) bool {
 	found := false
-	for _, key := range slices.Sorted(maps.Keys(nested.Map(d.objects[i].Object, "metadata", "annotations"))) {
+	for key := range sortedmap.All(nested.Map(d.objects[i].Object, "metadata", "annotations")) {
 		if beginsWith(cloudAnnotations, key) && d.drop(i, "metadata", "annotations", key) {
 			d.record(i, "LoadBalancer", "loses "+key, cloudWhy)
 			found = true

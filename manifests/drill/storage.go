@@ -1,11 +1,11 @@
 package drill
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -35,7 +35,7 @@ var fixed = []string{
 
 // fixedAt returns the first such parameter of a storage class, or an empty string.
 func fixedAt(class map[string]any) string {
-	for _, key := range slices.Sorted(maps.Keys(nested.Map(class, "parameters"))) {
+	for key := range sortedmap.All(nested.Map(class, "parameters")) {
 		if slices.Contains(fixed, strings.ToLower(key)) {
 			return key
 		}

@@ -100,19 +100,20 @@ func networkPolicies(c *checker) {
 // opens reports whether a policy that selects the workload's pods has a rule that allows
 // something.
 func opens(c *checker, w *workload, direction string, allows func(map[string]any) bool) bool {
+	return slices.ContainsFunc(policiesOf(c, w), func(it *item) bool { return slices.ContainsFunc(nested.Maps(it.Spec, direction), allows) })
+}
+
+// policiesOf returns the NetworkPolicies that select the workload's pods.
+func policiesOf(c *checker, w *workload) (all []*item) {
 	for _, it := range c.OfKind(index.NetworkPolicy) {
 		if it.ID.Namespace != w.ID.Namespace {
 			continue
 		}
-		selector, ok := manifests.ParseSelector(nested.Map(it.Spec, "podSelector"))
-		if !ok || !selector.Matches(w.PodLabels) {
-			continue
-		}
-		if slices.ContainsFunc(nested.Maps(it.Spec, direction), allows) {
-			return true
+		if selector, ok := manifests.ParseSelector(nested.Map(it.Spec, "podSelector")); ok && selector.Matches(w.PodLabels) {
+			all = append(all, it)
 		}
 	}
-	return false
+	return all
 }
 
 // allowsPort reports whether a rule allows one of the ports. A rule without ports allows all.
@@ -152,13 +153,7 @@ func blockedBackend(c *checker, it *item, ref map[string]any) {
 
 // restricted reports whether a policy limits incoming connections to the workload.
 func restricted(c *checker, w *workload) bool {
-	for _, it := range c.OfKind(index.NetworkPolicy) {
-		selector, ok := manifests.ParseSelector(nested.Map(it.Spec, "podSelector"))
-		if it.ID.Namespace == w.ID.Namespace && ok && restricts(it, "Ingress") && selector.Matches(w.PodLabels) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(policiesOf(c, w), func(it *item) bool { return restricts(it, "Ingress") })
 }
 
 func openToAll(r map[string]any) bool {

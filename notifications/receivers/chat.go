@@ -3,10 +3,9 @@ package receivers
 import (
 	"encoding/json"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/notifications"
 )
 
@@ -40,8 +39,8 @@ func listed(events []notifications.Event) (shown []notifications.Event, more str
 		return shown, ""
 	}
 	var parts []string
-	for _, kind := range slices.Sorted(maps.Keys(counts)) {
-		parts = append(parts, fmt.Sprintf("%d %s", counts[kind], kind))
+	for kind, count := range sortedmap.All(counts) {
+		parts = append(parts, fmt.Sprintf("%d %s", count, kind))
 	}
 	return shown, fmt.Sprintf("And %d more: %s.", len(events)-len(shown), strings.Join(parts, ", "))
 }

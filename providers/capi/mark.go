@@ -94,7 +94,8 @@ func start(cluster *clusterv1.Cluster, kubeSystem types.UID) {
 		cluster.Spec.Paused = nil
 	}
 	delete(cluster.Annotations, keys.AnnotationUnstarted)
-	metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, keys.AnnotationIncarnation, strings.TrimSuffix(string(cluster.UID)+"/"+string(kubeSystem), "/"))
+	incarnation := strings.TrimSuffix(string(cluster.UID)+"/"+string(kubeSystem), "/")
+	metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, keys.AnnotationIncarnation, incarnation)
 }
 
 // adopted reports whether a user allowed Refloat to delete this Cluster.

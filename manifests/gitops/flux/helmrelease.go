@@ -6,7 +6,6 @@ import (
 	"errors"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/kustomize/api/types"
 
@@ -293,12 +292,7 @@ func (r *reader) drifting(spec helmReleaseSpec, all []manifests.Object) error {
 
 // namespace returns a Namespace as Helm creates it.
 func (r *reader) namespace(name string) manifests.Object {
-	return manifests.Object{
-		Unstructured: &unstructured.Unstructured{Object: map[string]any{
-			"apiVersion": "v1", "kind": "Namespace",
-			"metadata": map[string]any{"name": name, "labels": map[string]any{"name": name}},
-		}},
-		Origin: r.def.Origin.In(r.unit),
-		Rules:  &manifests.Rules{Manager: helmManager},
-	}
+	u := render.NewNamespace(name)
+	u.SetLabels(map[string]string{"name": name})
+	return manifests.Object{Unstructured: u, Origin: r.def.Origin.In(r.unit), Rules: &manifests.Rules{Manager: helmManager}}
 }

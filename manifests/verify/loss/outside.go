@@ -56,7 +56,7 @@ func servedAt(live []verify.Live) map[string]bool {
 		}
 		for _, ingress := range nested.Maps(l.Object.Object, "status", "loadBalancer", "ingress") {
 			for _, field := range []string{"ip", "hostname"} {
-				if address, _ := ingress[field].(string); address != "" {
+				if address := nested.String(ingress, field); address != "" {
 					out[address] = true
 				}
 			}

@@ -4,10 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // ParseFile reads and parses the file that a flag names.
@@ -51,10 +52,7 @@ func ReadAtMost(file string, limit int) ([]byte, error) {
 // WriteWhole writes a file completely or not at all.
 func WriteWhole(file string, content []byte) error {
 	if err := os.WriteFile(file+".next", content, 0o600); err != nil {
-		if failed, ok := errors.AsType[*fs.PathError](err); ok {
-			return failed.Err // the user does not know the name of the temporary file
-		}
-		return err
+		return render.PathCause(err) // the user does not know the name of the temporary file
 	}
 	return os.Rename(file+".next", file)
 }

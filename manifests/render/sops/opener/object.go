@@ -2,14 +2,13 @@ package opener
 
 import (
 	"encoding/json"
-	"maps"
-	"slices"
 	"time"
 
 	upstream "github.com/getsops/sops/v3"
 	"github.com/getsops/sops/v3/stores"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 )
 
@@ -37,8 +36,8 @@ func (o *opener) object(text []byte) ([]byte, error) {
 
 func branchOf(m map[string]any, depth int) (upstream.TreeBranch, error) {
 	branch := make(upstream.TreeBranch, 0, len(m))
-	for _, key := range slices.Sorted(maps.Keys(m)) {
-		v, err := treeOf(m[key], depth+1)
+	for key, child := range sortedmap.All(m) {
+		v, err := treeOf(child, depth+1)
 		if err != nil {
 			return nil, err
 		}
