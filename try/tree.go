@@ -4,13 +4,13 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
+	"github.com/refloat-dev/refloat/try/entry"
 )
 
 // ClusterFile has the manifests of the temporary cluster in the copy of the working tree. Without an
@@ -62,7 +62,7 @@ func baseCommit(ctx context.Context, tree *worktree.Tree, ref string, current *s
 // copied. If the user gave the paths, those outside of them count only as a possible cause of errors.
 func notCopied(tree *worktree.Tree, given bool, paths []string, found *lint.Report) (gaps []string) {
 	for _, m := range tree.Missing {
-		near := func(p string) bool { return p == "." || strings.HasPrefix(m.Path+"/", p+"/") }
+		near := func(p string) bool { return entry.Within(m.Path, p) }
 		if !given || slices.ContainsFunc(paths, near) || found.Worst(lint.Error) {
 			gaps = append(gaps, m.Path+" "+m.Reason)
 		}

@@ -22,8 +22,7 @@ const loopback = "127.0.0.1"
 // run keeps running if spec requests another version.
 func obstacle(endpoint controlplane.Endpoint, served bool, wanted, offered string) *metav1.Condition {
 	refuse := func(reason, message string) *metav1.Condition {
-		c := condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, reason, message)
-		return &c
+		return new(condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, reason, message))
 	}
 	switch {
 	case endpoint.Port == 0:

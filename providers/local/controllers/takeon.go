@@ -3,9 +3,9 @@ package controllers
 import (
 	"context"
 	"fmt"
-	"maps"
 	"strconv"
 
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
@@ -26,10 +26,7 @@ func takeOn(ctx context.Context, c client.Client, o client.Object, finalizer str
 	}
 	changed := controllerutil.AddFinalizer(o, finalizer)
 	if simulated := strconv.FormatBool(!containers); o.GetLabels()[keys.LabelSimulated] != simulated {
-		labels := map[string]string{}
-		maps.Copy(labels, o.GetLabels())
-		labels[keys.LabelSimulated] = simulated
-		o.SetLabels(labels)
+		o.SetLabels(labels.Merge(o.GetLabels(), labels.Set{keys.LabelSimulated: simulated}))
 		changed = true
 	}
 	if adjust != nil && adjust() {

@@ -1,8 +1,6 @@
 package fleet
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -31,9 +29,8 @@ const servedFile = "served"
 const maxNamePart = 24
 
 func (f *Fleet) directory(key types.NamespacedName) string {
-	sum := sha256.Sum256([]byte(key.String()))
 	name := key.Name[:min(len(key.Name), maxNamePart)]
-	return filepath.Join(f.options.StateDir, "clusters", name+"-"+hex.EncodeToString(sum[:5]))
+	return filepath.Join(f.options.StateDir, "clusters", name+"-"+words.Digest(key.String())[:10])
 }
 
 func (f *Fleet) planeDirectory(key types.NamespacedName) string {

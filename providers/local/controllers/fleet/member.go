@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -128,22 +129,22 @@ func (m *member) prepare(helpers Helpers) error {
 // serve supervises and probes the control plane and runs its helpers until the member ends.
 func (m *member) serve(plane Plane, helpers Helpers) error {
 	group, ctx := errgroup.WithContext(m.ctx)
-	group.Go(func() error { return endedEarly(ctx, "supervision", plane.Run(ctx)) })
+	group.Go(func() error { return endedEarly(ctx, plane.Run(ctx)) })
 	group.Go(func() error { return m.probe(ctx, plane) })
 	group.Go(func() error { return m.help(ctx, helpers) })
 	return group.Wait()
 }
 
-// endedEarly returns an error if something ended before ctx, so that the control plane is started
+// endedEarly returns an error if the supervision ended before ctx, so that the control plane is started
 // again.
-func endedEarly(ctx context.Context, what string, err error) error {
+func endedEarly(ctx context.Context, err error) error {
 	switch {
 	case ctx.Err() != nil:
 		return nil
 	case err == nil:
-		return fmt.Errorf("%s ended unexpectedly", what)
+		return errors.New("supervision ended unexpectedly")
 	}
-	return fmt.Errorf("%s: %w", what, err)
+	return fmt.Errorf("supervision: %w", err)
 }
 
 // completing is how long a control plane can take to start all of its processes after the API
