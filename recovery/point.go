@@ -1,7 +1,6 @@
 package recovery
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"time"
 
@@ -9,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
@@ -53,7 +53,8 @@ func RepeatedAs(run *v1beta1.RecoveryRun) string {
 	if run.Status.FallbackCause == "" || IntentOf(run).Automated() {
 		return ""
 	}
-	return fmt.Sprintf("%s-fallback-%.3x", text.NamePrefix(run.Spec.PlanRef.Name, maxDrillBase), sha256.Sum256([]byte(run.UID)))
+	uid := run.Annotations[keys.AnnotationRequestUID] // it survives a restore
+	return text.NamePrefix(run.Spec.PlanRef.Name, maxDrillBase) + "-fallback-" + text.Digest(uid)[:8]
 }
 
 // UsePoint returns a plan that renders like an earlier version. All that protects

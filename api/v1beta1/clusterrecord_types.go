@@ -273,7 +273,7 @@ type RebuiltCluster struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	ClusterDigest string `json:"clusterDigest,omitempty"`
-	// PlanDigest identifies the spec of the plan that the run used, apart from its teardown rules.
+	// PlanDigest identifies the spec of the plan that the run used, apart from its teardown rules and its Git reference.
 	//
 	// +optional
 	PlanDigest string `json:"planDigest,omitempty"`

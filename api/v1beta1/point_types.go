@@ -113,7 +113,7 @@ const (
 	PointRestored PointData = "Restored"
 )
 
-// Fallback sets what a run of a schedule or a policy does if it cannot use the current commit.
+// Fallback sets what a run does if it cannot use the current commit.
 //
 // +kubebuilder:validation:Enum=LastVerified;Never
 type Fallback string

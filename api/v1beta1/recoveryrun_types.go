@@ -42,6 +42,12 @@ type RecoveryRun struct {
 	Status RecoveryRunStatus `json:"status,omitzero"`
 }
 
+// IsDrill reports whether the operation of the run is Drill.
+func (r *RecoveryRun) IsDrill() bool { return r.Spec.Operation == OperationDrill }
+
+// IsTeardown reports whether the operation of the run is Teardown.
+func (r *RecoveryRun) IsTeardown() bool { return r.Spec.Operation == OperationTeardown }
+
 // RecoveryRunList is a list of runs.
 //
 // +kubebuilder:object:root=true

@@ -36,7 +36,7 @@ const fleet = `
 {apiVersion: refloat.dev/v1beta1, kind: RecoverySchedule, metadata: {name: nights, namespace: fleet, uid: "@5"}, spec: {planSelector: {matchLabels: {a: b}}, timeZone: UTC, rebuild: {cron: "0 8 * * *"}}}
 {apiVersion: v1, kind: Secret, metadata: {name: git, namespace: fleet, uid: "@6"}, data: {password: Y2FuYXJ5}}
 {apiVersion: v1, kind: Secret, metadata: {name: dev-ca, namespace: fleet, uid: "@7"}}
-{apiVersion: refloat.dev/v1beta1, kind: ClusterRecord, metadata: {name: dev, namespace: fleet, uid: "@8"}, spec: {holder: {name: old, uid: "@4"}, incarnation: {uid: "@1", rebuilt: {commit: abc, planUID: "@3", planGeneration: 4, at: "2020-01-01T00:00:00Z"}}, active: {plan: dev, cluster: dev, epoch: 2}}}
+{apiVersion: refloat.dev/v1beta1, kind: ClusterRecord, metadata: {name: dev, namespace: fleet, uid: "@8"}, spec: {holder: {name: old, uid: "@4"}, incarnation: {uid: "@1", rebuilt: {commit: abc, at: "2020-01-01T00:00:00Z"}}, active: {plan: dev, cluster: dev, epoch: 2}}}
 {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: refloat-dev, namespace: fleet, uid: "@9"}}
 {apiVersion: v1, kind: Secret, metadata: {name: unrelated, namespace: fleet, uid: "@a"}}`
 

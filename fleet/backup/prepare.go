@@ -49,7 +49,7 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 			if err := endRun(o, b.TakenAt); err != nil {
 				return nil, nil, fmt.Errorf("%s of the backup is invalid: %w", nameOf(o), err)
 			}
-			renumber(o, generations[nested.String(o.Object, "status", "pinned", "planUID")], "status", "pinned", "planGeneration")
+			renumber(o, generations[nested.String(o.Object, "status", "pinned", "planUID")])
 		case kindOf(o) == planKind:
 			annotate(o, keys.AnnotationRestored, text.Timestamp(b.TakenAt))
 		case kindOf(o) == recordKind: // no run continues
@@ -57,8 +57,6 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 				return nil, nil, fmt.Errorf("%s of the backup is invalid: %w", nameOf(o), err)
 			}
 			unstructured.RemoveNestedField(o.Object, "spec", "holder")
-			planUID := nested.String(o.Object, "spec", "incarnation", "rebuilt", "planUID")
-			renumber(o, generations[planUID], "spec", "incarnation", "rebuilt", "planGeneration")
 		case kindOf(o) == clusterKind:
 			// It may have been started after the backup, and any run may delete an unstarted Cluster.
 			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", keys.AnnotationUnstarted)
@@ -181,9 +179,10 @@ func addResult(o, holder *object) error {
 	return err
 }
 
-// renumber translates a recorded generation of a plan. A restored plan has generation 1, and no plan
+// renumber translates the generation of its plan that a run has pinned. A restored plan has generation 1, and no plan
 // ever has generation 0.
-func renumber(o *object, current int64, path ...string) {
+func renumber(o *object, current int64) {
+	path := []string{"status", "pinned", "planGeneration"}
 	switch recorded, found, _ := unstructured.NestedInt64(o.Object, path...); {
 	case found && recorded == current:
 		set(o, int64(1), path...)

@@ -156,7 +156,7 @@ func list() []line {
 		{do: noBlockers, in: deletions | failovers}, // late, because blockers do not protect a dead cluster
 		{do: noBlockersAgain, in: secondLook},
 		{do: drilledFirst, in: deletions | failovers},
-		{name: "LastDrill", do: drillIsDue, in: plans, needs: management},
+		{name: teardown.CheckLoss, do: drillIsDue, in: plans, needs: management},
 		{do: snapshotStored, in: deletions | failovers | secondLook}, // after all refusals, so that these use no space
 		{name: "Hubs", do: hubsLetGo, in: forecasts, needs: management, limit: 2 * time.Minute},
 

@@ -23,7 +23,7 @@ func drilledFirst(ctx context.Context, s *Subject) []Finding {
 	fault := recovery.Faultf(v1beta1.ReasonUnrecoverable, "%s; it was not deleted", problem)
 	return failure(fault.WithRemedy(
 		fmt.Sprintf("see what a new cluster would lack: refloat drill %s -n %s", old.Plan, old.Namespace),
-		"or delete the cluster anyway with --override unrecoverable --reason …"))
+		"or delete the cluster anyway, also despite any blocker, with --override unrecoverable --reason …"))
 }
 
 // drillIsDue tells users of refloat check about that refusal.

@@ -98,15 +98,14 @@ func (s *Subject) saveLimit() time.Duration {
 	return ungracefulLook
 }
 
-// longAfterFailure reports whether a repetition started long after the run that failed, for example because of a hold. It is
-// also true if that is unknown.
+// longAfterFailure reports whether the run that a repetition follows failed long ago, as after a hold or a late approval.
+// It is also true if that is unknown.
 func longAfterFailure(ctx context.Context, s *Subject) bool {
-	run := s.run
-	if !recovery.Repeats(run) {
+	if !recovery.Repeats(s.run) {
 		return false
 	}
 	known, _ := s.record(ctx)
-	return known.FailedCommit == nil || run.Status.StartedAt.Sub(known.FailedCommit.FinishedAt.Time) > untouchedFor
+	return known.FailedCommit == nil || s.Clock.Since(known.FailedCommit.FinishedAt.Time) > untouchedFor
 }
 
 // skipsLoss skips the check for a cluster that was declared dead and did not answer, and notes that.

@@ -169,7 +169,8 @@ const momentAgo = time.Hour
 // PlanDigest returns RebuiltCluster.PlanDigest. Unlike a generation, it survives a rename of the plan.
 func PlanDigest(plan v1beta1.RecoveryPlanSpec) string {
 	plan.Teardown = v1beta1.TeardownPolicy{}
-	encoded, _ := json.Marshal(plan) // it was decoded from JSON
+	plan.Source.Ref, plan.Source.PromotedFrom = v1beta1.GitRef{}, nil // a run from a point has others; the commit counts instead
+	encoded, _ := json.Marshal(plan)                                  // it was decoded from JSON
 	return text.Digest(encoded)
 }
 

@@ -50,7 +50,7 @@ func TestMornings(t *testing.T) {
 // TestMorningsThatFailed repeats days that once broke a rule, or that break one if a protection is removed.
 func TestMorningsThatFailed(t *testing.T) {
 	for name, days := range map[string][]officeDay{
-		"a drill hides a fault": {{AtNight: []string{"commit what only a drill survives", "drill"}}},
+		"a drill hides a fault":         {{AtNight: []string{"commit what only a drill survives", "drill"}}},
 		"a bad commit and a full store": {{AtNight: []string{"fill or empty the store", "commit what cannot be applied"}}},
 		"the evening's point without Git": {
 			{ByDay: []string{"commit", "create an object by hand"}, AtNight: []string{"Git fails", "rotate the key"}, ByUser: true},
@@ -174,7 +174,10 @@ func (o *office) morning(byUser bool) {
 func (o *office) rebuild(spec v1beta1.RecoveryRunSpec) {
 	spec.Operation = v1beta1.OperationRebuild
 	run := o.carryOut(spec)
-	for run.Status.FallbackCause != "" {
+	for n := 1; run.Status.FallbackCause != ""; n++ {
+		if n == v1beta1.MaxTried {
+			o.t.Fatalf("run %s is repeated, although %d runs have failed", run.Name, n)
+		}
 		if next := recovery.RepeatedAs(run); next != "" {
 			run = o.drive(next)
 		} else {

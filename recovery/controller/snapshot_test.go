@@ -355,6 +355,13 @@ func TestFirstDeletionNeedsADrill(t *testing.T) {
 		w.engine.lossErr = nil
 		refused(w, "night", v1beta1.OperationTeardown)
 	})
+	t.Run("of the newest commit", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.succeeds(w.start("early-drill", v1beta1.OperationDrill, nil))
+		w.imported()
+		w.succeeds(w.start("drill", v1beta1.OperationDrill, lastVerified))
+		refused(w, "night", v1beta1.OperationTeardown)
+	})
 	t.Run("also in a graceful failover", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.standby()

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -85,6 +86,19 @@ func TestRunOfAUserIsRepeated(t *testing.T) {
 		waiting := w.until(w.repeated(w.start("wake", v1beta1.OperationRebuild, byAda)), "the question", inPhase(v1beta1.PhaseApproval))
 		if waiting.Spec.RequestedBy != "ada" {
 			t.Errorf("the repetition is requested by %q", waiting.Spec.RequestedBy)
+		}
+	})
+	t.Run("but a late approval does not excuse unknown losses", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Teardown.Policy = v1beta1.TeardownNeedsApproval })
+		w.pushCrash()
+		waiting := w.until(w.repeated(w.start("wake", v1beta1.OperationRebuild, byAda)), "the question", inPhase(v1beta1.PhaseApproval))
+		w.clock.Step(8 * time.Hour) // users have repaired the cluster, and work in it
+		w.engine.lossErr = errors.New("metrics.k8s.io/v1beta1 has no backend")
+		w.approve("grace", waiting, nil)
+		if f := w.driveToEnd(waiting.Name, func(int) {}).Status.Failure; f == nil || f.Reason != v1beta1.ReasonLossUnknown {
+			t.Errorf("the repetition has the failure %+v", f)
 		}
 	})
 	t.Run("once, wherever the controller is killed", func(t *testing.T) {

@@ -1,6 +1,7 @@
 package data
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -42,12 +43,16 @@ func (m Memory) pending() []Backup {
 	return m.Unrestored
 }
 
-// absent returns the newest backups with the volumes that outdated manifests lack. They take the place of the last backup,
-// which a dead cluster could not make.
-func (p *Plan) absent(o RestoreOptions, found map[*source][]point, pending []Backup) (absent []Backup) {
+// withAbsent adds to the pending backups the newest ones with the volumes that outdated manifests lack. They take the place
+// of the last backup, which a dead cluster could not make. The result has the newest first.
+func (p *Plan) withAbsent(pending []Backup, o RestoreOptions, found map[*source][]point) []Backup {
+	if !o.Outdated || o.Memory.Exact {
+		return pending
+	}
+	var absent []Backup
 	for _, s := range p.sources {
 		newest := newestWith(found[s], nil)
-		if newest == nil || !o.Outdated || o.Memory.Exact {
+		if newest == nil {
 			continue
 		}
 		b := newest.record(s)
@@ -55,7 +60,11 @@ func (p *Plan) absent(o RestoreOptions, found map[*source][]point, pending []Bac
 		b.LostWrites = &metav1.Duration{Duration: newest.age(o.StoppedAt, nil)}
 		absent = append(absent, b)
 	}
-	return without(absent, pending)
+	all := append(without(absent, pending), pending...)
+	slices.SortStableFunc(all, func(a, b Backup) int {
+		return cmp.Or(b.Time, &metav1.Time{}).Compare(cmp.Or(a.Time, &metav1.Time{}).Time)
+	})
+	return all
 }
 
 // without returns backups without the volumes that others have under the same name.

@@ -98,7 +98,7 @@ func (c *Cluster) restore(ctx context.Context, p *Plan, o RestoreOptions) (*Reco
 		if chosen, found, err = c.fill(ctx, p, &o); err != nil {
 			return nil, err
 		}
-		pending = append(p.absent(o, found, pending), pending...)
+		pending = p.withAbsent(pending, o, found)
 	}
 	for _, s := range p.sources {
 		if !s.standby || !o.Promote {

@@ -22,6 +22,8 @@ var sequences = flag.String("sequences", "", "number of new random sequences of 
 type day struct {
 	// Dies is true if the cluster makes no last backup. The next one is then made from a recovery point.
 	Dies bool
+	// Schedule makes the last backup of the day. The other one has made one two hours before.
+	Schedule int
 	// Pause is the time until the next cluster.
 	Pause time.Duration
 	// Claims has "absent", "present" or "disposable" for each of comingAndGoing.
@@ -40,7 +42,7 @@ func TestClaimsComeAndGo(t *testing.T) {
 	plans := map[[2]string]*Plan{}
 	planFor := func(claims [2]string) *Plan {
 		if plans[claims] == nil {
-			var more []string
+			more := []string{schedule("earlier", `defaultVolumesToFsBackup: true, includedNamespaces: ["my-*"]`)}
 			for i, name := range comingAndGoing {
 				if claims[i] == "present" {
 					more = append(more, inShop(claimKind, name, "spec: {}"))
@@ -55,9 +57,10 @@ func TestClaimsComeAndGo(t *testing.T) {
 	state := rapid.SampledFrom([]string{"absent", "present", "absent", "present", "disposable"})
 	days := rapid.SliceOfN(rapid.Custom(func(r *rapid.T) day {
 		return day{
-			Dies:   rapid.IntRange(0, 3).Draw(r, "dies") == 3,
-			Pause:  rapid.SampledFrom([]time.Duration{12 * time.Hour, 12 * time.Hour, 20 * 24 * time.Hour}).Draw(r, "pause"),
-			Claims: [2]string{state.Draw(r, "first"), state.Draw(r, "second")},
+			Dies:     rapid.IntRange(0, 3).Draw(r, "dies") == 3,
+			Schedule: rapid.IntRange(0, 1).Draw(r, "schedule"),
+			Pause:    rapid.SampledFrom([]time.Duration{12 * time.Hour, 12 * time.Hour, 20 * 24 * time.Hour}).Draw(r, "pause"),
+			Claims:   [2]string{state.Draw(r, "first"), state.Draw(r, "second")},
 		}
 	}), 3, 12)
 	rapid.Check(t, func(r *rapid.T) {
@@ -77,8 +80,9 @@ type volumeHistory struct {
 	now     time.Time
 	stopped time.Time
 	plan    *Plan
-	bucket  []point
-	memory  Memory
+	// bucket has the backups of each of the two schedules.
+	bucket [2][]point
+	memory Memory
 	// owed has the newest data of each claim that no cluster has got.
 	owed map[string]owedData
 }
@@ -91,19 +95,23 @@ type owedData struct {
 
 // end makes the last backup as BackUp does, or lets the cluster die an hour after a scheduled one.
 func (v *volumeHistory) end(d day) {
-	v.now = v.now.Add(12 * time.Hour)
-	taken := point{
-		Name: fmt.Sprint("backup-", len(v.bucket)), Volumes: v.plan.expected(),
-		Time: new(metav1.NewTime(v.now)), Expires: new(metav1.NewTime(v.now.Add(keepLonger))),
+	backUp := func(schedule int, after time.Duration) point {
+		v.now = v.now.Add(after)
+		taken := point{
+			Name: v.now.Format("0102-15"), Volumes: v.plan.expected(), Time: new(metav1.NewTime(v.now)), Expires: new(metav1.NewTime(v.now.Add(keepLonger))),
+		}
+		v.bucket[schedule] = append(v.bucket[schedule], taken)
+		return taken
 	}
-	v.bucket = append(v.bucket, taken)
+	backUp(1-d.Schedule, 10*time.Hour)
+	taken := backUp(d.Schedule, 2*time.Hour)
 	for _, k := range taken.Volumes {
 		v.owed[k] = owedData{taken, d.Dies}
 	}
 	if v.memory.Stores = v.plan.Stores(); d.Dies {
 		v.now = v.now.Add(time.Hour)
 	} else {
-		v.memory.Exact, v.memory.At, v.memory.Last = true, v.now, &Record{Backups: []Backup{taken.record(v.plan.sources[0])}}
+		v.memory.Exact, v.memory.At, v.memory.Last = true, v.now, &Record{Backups: []Backup{taken.record(v.plan.sources[d.Schedule])}}
 	}
 	v.stopped, v.now = v.now, v.now.Add(d.Pause)
 }
@@ -111,7 +119,10 @@ func (v *volumeHistory) end(d day) {
 // restore takes the decisions of Restore, and judges them. It reports whether there is a new cluster.
 func (v *volumeHistory) restore(p *Plan, d day) bool {
 	expired := func(b point) bool { return !b.Expires.After(v.now) }
-	found := map[*source][]point{p.sources[0]: slices.DeleteFunc(slices.Clone(v.bucket), expired)}
+	found := map[*source][]point{}
+	for i, s := range p.sources {
+		found[s] = slices.DeleteFunc(slices.Clone(v.bucket[i]), expired)
+	}
 	o := RestoreOptions{Memory: v.memory, StoppedAt: v.stopped, Outdated: d.Dies}
 	pending := o.Memory.pending()
 	o.Memory.Unrestored = usable(o.Memory.Unrestored, nil, v.now)
@@ -125,13 +136,15 @@ func (v *volumeHistory) restore(p *Plan, d day) bool {
 	if err != nil {
 		v.t.Fatal(err)
 	}
-	p.addGaps(record, o, append(p.absent(o, found, pending), pending...), v.now)
+	p.addGaps(record, o, p.withAbsent(pending, o, found), v.now)
 
 	for k, data := range v.owed {
 		i := slices.IndexFunc(record.Backups, func(b Backup) bool { return slices.Contains(b.Volumes, k) })
 		switch {
 		case i >= 0 && (record.Backups[i].Name != data.Name || data.lacksWrites) && strings.Contains(record.Summary, "no writes lost"):
 			v.t.Fatalf("%s lacks writes, and the run says: %s", k, record.Summary)
+		case i >= 0 && !d.Dies && record.Backups[i].Name != data.Name:
+			v.t.Fatalf("%s comes from %s instead of %s", k, record.Backups[i].Name, data.Name)
 		case i >= 0:
 			delete(v.owed, k)
 		case p.volume(k) != nil && !expired(data.point):

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -36,12 +37,16 @@ func missingSecret(scope recovery.Scope, name, field string) error {
 	return unlessDestroyed(scope, fault.WithRemedy("create the Secret in namespace "+scope.Namespace))
 }
 
-// secretOrSaved returns a Secret, or else its copy in the recovery point of the run; nil if there is neither. After an
-// attack, a Secret was probably deleted because the attacker has it.
+// secretOrSaved returns a Secret; nil if it does not exist. For a bootstrap Secret, the copy in the recovery point of the run
+// counts, too, except after an attack. Then it was probably deleted because the attacker has it.
 func (a *Access) secretOrSaved(ctx context.Context, scope recovery.Scope, name string) (*corev1.Secret, error) {
 	found, err := Optional(ctx, a.Reader, "Secret", client.ObjectKey{Namespace: scope.Namespace, Name: name}, &corev1.Secret{})
-	if found != nil || err != nil || a.SavedSecrets == nil || scope.AfterAttack() {
+	if found != nil || err != nil || a.SavedSecrets == nil {
 		return found, err
+	}
+	named := func(s v1beta1.BootstrapSecret) bool { return s.SecretRef.Name == name }
+	if scope.AfterAttack() || !slices.ContainsFunc(scope.Spec.BootstrapSecrets, named) {
+		return nil, nil
 	}
 	saved, err := a.SavedSecrets(ctx, scope)
 	for _, secret := range saved {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/api/v1beta1/planorder"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -24,7 +25,7 @@ const otherLook = 5 * time.Second
 // others reads the plans that a queued run has to wait for because of spec.after. It reads the cache, because a watch
 // reports runs in the order of their creation.
 func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
-	own := slices.DeleteFunc([]*v1beta1.RecoveryPlan{o.Sides.To, o.Plan}, func(p *v1beta1.RecoveryPlan) bool { return p == nil })
+	own := text.Without([]*v1beta1.RecoveryPlan{o.Sides.To, o.Plan}, nil)
 	if o.Run.Spec.Drill.Rehearses != nil && o.Sides.From != nil {
 		own = append(own, o.Sides.From)
 	}

@@ -90,7 +90,7 @@ func (i Issuer) candidates(ctx context.Context, plan *v1beta1.RecoveryPlan) (pla
 	if err != nil || active == nil {
 		return []*v1beta1.RecoveryPlan{plan}, err
 	}
-	for _, name := range slices.DeleteFunc([]string{active.Plan, active.Pending.Plan}, func(name string) bool { return name == "" }) {
+	for _, name := range text.Without([]string{active.Plan, active.Pending.Plan}, "") {
 		other, err := i.PlanNamed(ctx, plan.Namespace, name)
 		if err != nil {
 			return nil, err

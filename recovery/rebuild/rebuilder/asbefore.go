@@ -124,7 +124,7 @@ func (r *Rebuilder) recordRecount(ctx context.Context, o recovery.Observation) e
 	if err != nil {
 		return err
 	}
-	if c.living != nil && c.err == nil {
+	if c.living != nil && c.err == nil && o.Scope().Point == "" { // the next cluster comes from Git
 		if err := r.Checker.RecordCompared(ctx, c.living); err != nil {
 			return err
 		}

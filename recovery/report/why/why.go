@@ -267,14 +267,14 @@ func otherwise(run *v1beta1.RecoveryRun, left time.Duration) string {
 }
 
 // OfferPoint adds the last verified recovery point of a plan to the advice for a rebuild that its commit has
-// stopped. namespace is as for Explain.
+// stopped, or names the run that has already used one. namespace is as for Explain.
 func (a *Answer) OfferPoint(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, namespace string) {
-	failure := run.Status.Failure
-	if failure == nil || run.Spec.Operation != v1beta1.OperationRebuild || !slices.Contains(ofCommit, failure.Reason) {
-		return
-	}
 	if next := recovery.RepeatedAs(run); next != "" { // its cluster is being replaced, so no retry helps
 		a.Do = []string{"see the run that took its place, with a recovery point: " + adviserOf(run, namespace).refloat("why", next)}
+		return
+	}
+	failure := run.Status.Failure
+	if failure == nil || run.Spec.Operation != v1beta1.OperationRebuild || !slices.Contains(ofCommit, failure.Reason) {
 		return
 	}
 	hasPoint := slices.ContainsFunc(plan.Status.Points, v1beta1.RecoveryPoint.Verified)

@@ -31,7 +31,7 @@ func (o *runOptions) addSelector(flags *pflag.FlagSet) {
 
 // onePlanOrMore checks that the user chose plans in exactly one way.
 func (o *runOptions) onePlanOrMore(cmd *cobra.Command, args []string) error {
-	ways := slices.DeleteFunc(append([]string{o.file, o.selector}, args...), func(given string) bool { return given == "" })
+	ways := text.Without(append([]string{o.file, o.selector}, args...), "")
 	switch {
 	case len(ways) != 1 && cmd.Flags().Lookup("filename") != nil:
 		return cli.UsageError("give a plan name, -l SELECTOR or -f FILE")
