@@ -105,7 +105,7 @@ func OfPlan(plan *v1beta1.RecoveryPlan) []Event {
 }
 
 func ofFallback(run *v1beta1.RecoveryRun) []Event {
-	c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFromPoint)
+	c := run.Condition(v1beta1.ConditionFromPoint)
 	if c == nil || c.Reason != v1beta1.ReasonFellBack {
 		return nil
 	}
@@ -229,7 +229,7 @@ func expected(run *v1beta1.RecoveryRun) bool {
 	case v1beta1.ReasonHeld:
 		return scheduled
 	case v1beta1.ReasonNotStarted:
-		return scheduled && run.Spec.Operation != v1beta1.OperationTeardown // ofSchedules reports it as missed
+		return scheduled && !run.IsTeardown() // ofSchedules reports it as missed
 	}
 	return report.EndingOf(failure.Phase, failure.Reason) == report.EndingInterrupted
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -90,7 +89,7 @@ func FallbackCause(run *v1beta1.RecoveryRun) string {
 // notUp returns why the commit of a run does not come up; empty if the run proves nothing. A
 // cancellation, for example, proves nothing. Nor does a check of the user that fails in the isolated copy of a drill.
 func notUp(run *v1beta1.RecoveryRun) string {
-	if f := run.Status.Failure; f != nil && f.Reason == v1beta1.ReasonCheckFailed && run.Spec.Operation == v1beta1.OperationDrill {
+	if f := run.Status.Failure; f != nil && f.Reason == v1beta1.ReasonCheckFailed && run.IsDrill() {
 		return ""
 	}
 	reasons := []string{
@@ -98,7 +97,7 @@ func notUp(run *v1beta1.RecoveryRun) string {
 		v1beta1.ReasonNotMatching, v1beta1.ReasonNotRestored, v1beta1.ReasonCheckFailed,
 	}
 	for _, kind := range []string{v1beta1.ConditionClusterProvisioned, v1beta1.ConditionStateApplied, v1beta1.ConditionVerified} {
-		c := meta.FindStatusCondition(run.Status.Conditions, kind)
+		c := run.Condition(kind)
 		if c != nil && c.Status == metav1.ConditionFalse && slices.Contains(reasons, c.Reason) {
 			return c.Message
 		}

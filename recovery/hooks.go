@@ -13,7 +13,7 @@ const FenceName = "fence"
 
 // Rehearses reports whether the run is a drill that rehearses a failover.
 func Rehearses(run *v1beta1.RecoveryRun) bool {
-	return run.Spec.Operation == v1beta1.OperationDrill && run.Spec.Drill.Rehearses != nil
+	return run.IsDrill() && run.Spec.Drill.Rehearses != nil
 }
 
 // PinnedFailover returns spec.failover of the primary plan, from the start of a failover or its rehearsal. It is

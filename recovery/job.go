@@ -3,7 +3,6 @@ package recovery
 import (
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -32,7 +31,7 @@ func (job Job) Start() Decision { return Decision{Action: StartJob, Job: job} }
 
 // Done reports whether the run has the condition with the name of the job, which says how the job ended.
 func (job Job) Done(run *v1beta1.RecoveryRun) bool {
-	return meta.FindStatusCondition(run.Status.Conditions, string(job)) != nil
+	return run.Condition(string(job)) != nil
 }
 
 // RecordDone sets that condition. The controller calls it for a job that records no result of its own.

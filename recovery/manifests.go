@@ -28,7 +28,7 @@ func rerendered(o Observation, then func() Decision) Decision {
 		return then() // nothing is applied to the cluster any more
 	case phase == v1beta1.PhaseVerify:
 		instead = fmt.Sprintf("To continue with the new cluster: refloat run retry %s -n %s", o.Run.Name, o.Run.Namespace)
-	case o.Run.Spec.Operation != v1beta1.OperationDrill && !mayWork(o, phase):
+	case !o.Run.IsDrill() && !mayWork(o, phase):
 		return Decision{Action: RecordJob, Job: JobRender}
 	}
 	return Failedf(o, v1beta1.ReasonRenderChanged,

@@ -38,7 +38,7 @@ func FrozenName(run *v1beta1.RecoveryRun, epoch int64) string {
 // TargetName returns the name of the Cluster that a run creates: the plan's, or a temporary one for
 // a drill, derived from the run's UID.
 func TargetName(run *v1beta1.RecoveryRun, cluster string) string {
-	if run.Spec.Operation != v1beta1.OperationDrill {
+	if !run.IsDrill() {
 		return cluster
 	}
 	return DrillName(cluster, run.UID)

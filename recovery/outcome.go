@@ -14,7 +14,7 @@ import (
 
 // OutcomeOf returns the outcome of a finished drill; empty for other runs.
 func OutcomeOf(run *v1beta1.RecoveryRun) v1beta1.DrillOutcome {
-	if run.Spec.Operation != v1beta1.OperationDrill || run.Status.FinishedAt == nil {
+	if !run.IsDrill() || !run.Finished() {
 		return ""
 	}
 	if f := run.Status.Failure; f != nil {
@@ -24,7 +24,7 @@ func OutcomeOf(run *v1beta1.RecoveryRun) v1beta1.DrillOutcome {
 		}
 		return v1beta1.DrillFailed
 	}
-	met := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet)
+	met := run.Condition(v1beta1.ConditionObjectiveMet)
 	if met != nil && met.Status == metav1.ConditionFalse {
 		return v1beta1.DrillMissed
 	}
@@ -44,7 +44,7 @@ func verdictOf(run *v1beta1.RecoveryRun) string {
 
 // Verdict summarizes the verification of a run in one line; empty without one.
 func Verdict(run *v1beta1.RecoveryRun) string {
-	if verified := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionVerified); verified != nil {
+	if verified := run.Condition(v1beta1.ConditionVerified); verified != nil {
 		return verified.Message
 	}
 	return ""
@@ -52,7 +52,7 @@ func Verdict(run *v1beta1.RecoveryRun) string {
 
 // NotAsBefore says what ran in the old cluster and does not run in the new one; empty if nothing like that is known.
 func NotAsBefore(run *v1beta1.RecoveryRun) string {
-	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionRunsAsBefore); c != nil && c.Status == metav1.ConditionFalse {
+	if c := run.Condition(v1beta1.ConditionRunsAsBefore); c != nil && c.Status == metav1.ConditionFalse {
 		return c.Message
 	}
 	return ""
@@ -77,7 +77,7 @@ func RecoveredAt(run *v1beta1.RecoveryRun) *metav1.MicroTime {
 
 // InTime reports whether a run met its objective for the recovery time, whatever became of the data.
 func InTime(run *v1beta1.RecoveryRun) bool {
-	c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet)
+	c := run.Condition(v1beta1.ConditionObjectiveMet)
 	return c != nil && (c.Status == metav1.ConditionTrue || c.Reason == v1beta1.ReasonDataTooOld)
 }
 
@@ -115,7 +115,7 @@ func RecoveryTime(run *v1beta1.RecoveryRun) time.Duration {
 // ResultOf returns the result of a run; empty until it finishes.
 func ResultOf(run *v1beta1.RecoveryRun) v1beta1.Result {
 	switch {
-	case run.Status.FinishedAt == nil:
+	case !run.Finished():
 		return ""
 	case run.Status.Failure != nil:
 		return v1beta1.ResultFailed

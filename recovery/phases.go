@@ -14,7 +14,7 @@ import (
 // it fences it.
 func NeedsApproval(run *v1beta1.RecoveryRun) bool {
 	s := run.Status
-	if s.Pinned == nil || run.Spec.Operation == v1beta1.OperationDrill {
+	if s.Pinned == nil || run.IsDrill() {
 		return false
 	}
 	if OutgoingPlan(run).Teardown.Policy != v1beta1.TeardownNeedsApproval && !Proposed(run) {
@@ -23,7 +23,7 @@ func NeedsApproval(run *v1beta1.RecoveryRun) bool {
 	if FailsOver(run) {
 		return s.Previous != nil || Proposed(run)
 	}
-	return s.Previous != nil && s.Previous.UID != "" || s.Compromised != nil
+	return s.Previous.HasCluster() || s.Compromised != nil
 }
 
 // failoverSequence returns the phases of a failover. rebuild are those that create and verify a

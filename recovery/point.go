@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -77,7 +76,7 @@ type PointUse struct {
 
 // PointNote says which recovery point a run uses, and why; empty if it uses none.
 func PointNote(run *v1beta1.RecoveryRun) string {
-	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFromPoint); c != nil {
+	if c := run.Condition(v1beta1.ConditionFromPoint); c != nil {
 		return c.Message
 	}
 	return ""
@@ -85,8 +84,8 @@ func PointNote(run *v1beta1.RecoveryRun) string {
 
 // FellBack reports whether a run has made its cluster from a recovery point that nobody asked for.
 func FellBack(run *v1beta1.RecoveryRun) bool {
-	c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFromPoint)
-	return c != nil && c.Reason == v1beta1.ReasonFellBack && run.Spec.Operation != v1beta1.OperationTeardown
+	c := run.Condition(v1beta1.ConditionFromPoint)
+	return c != nil && c.Reason == v1beta1.ReasonFellBack && !run.IsTeardown()
 }
 
 // Skip describes a commit that a run cannot use. commit is empty if the run did not get as far as reading it.
@@ -122,7 +121,7 @@ func NeedsPoint(run *v1beta1.RecoveryRun) bool {
 	if s.RecoveredAt == nil || JobPoint.Done(run) {
 		return false
 	}
-	return run.Spec.Operation != v1beta1.OperationDrill || s.Pinned.Point == ""
+	return !run.IsDrill() || s.Pinned.Point == ""
 }
 
 // RecordPoint records the name of the stored point, or the error. The run succeeds either way: its cluster

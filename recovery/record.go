@@ -128,7 +128,7 @@ func RecordFailure(run *v1beta1.RecoveryRun, failure v1beta1.Failure, now time.T
 		SetCondition(run, now, kind, metav1.ConditionFalse, failure.Reason, failure.Message)
 	}
 	objective := run.Status.Pinned != nil && run.Status.Pinned.Plan.Objective.RecoveryTime != nil
-	if objective && run.Spec.Operation != v1beta1.OperationTeardown && RecoveredAt(run) == nil {
+	if objective && !run.IsTeardown() && RecoveredAt(run) == nil {
 		SetCondition(run, now, v1beta1.ConditionObjectiveMet, metav1.ConditionFalse, v1beta1.ReasonFailed,
 			"the cluster was not recovered")
 	}
@@ -204,7 +204,7 @@ func RecordFinish(run *v1beta1.RecoveryRun, at time.Time) {
 		return
 	}
 	message := "the cluster is deleted; it can be rebuilt from commit " + s.Pinned.Commit
-	if run.Spec.Operation != v1beta1.OperationTeardown {
+	if !run.IsTeardown() {
 		message = Verdict(run)
 	}
 	if s.Failover != nil {
@@ -239,7 +239,7 @@ func RecordArchived(run *v1beta1.RecoveryRun, err error, at time.Time) {
 }
 
 func addToVerdict(run *v1beta1.RecoveryRun, at time.Time, remark string) {
-	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded); c != nil {
+	if c := run.Condition(v1beta1.ConditionSucceeded); c != nil {
 		SetCondition(run, at, c.Type, c.Status, c.Reason, text.Shorten(c.Message, MaxFailure-len(remark))+remark)
 	}
 }

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
@@ -111,7 +109,7 @@ func AskedUnfenced(run *v1beta1.RecoveryRun) bool {
 // AwaitedDigest returns the digest of the approval that a run waits for; empty if it waits for none.
 func AwaitedDigest(run *v1beta1.RecoveryRun) string {
 	switch asked := run.Status.Approval; {
-	case run.Status.FinishedAt != nil || run.Status.Failure != nil:
+	case run.Finished() || run.Status.Failure != nil:
 		return ""
 	case AskedUnfenced(run):
 		return run.Status.Failover.WaiverDigest
@@ -123,7 +121,7 @@ func AwaitedDigest(run *v1beta1.RecoveryRun) string {
 
 // AskedAt returns when a run began to wait for an approval.
 func AskedAt(run *v1beta1.RecoveryRun) time.Time {
-	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFenced); c != nil {
+	if c := run.Condition(v1beta1.ConditionFenced); c != nil {
 		return c.LastTransitionTime.Time
 	}
 	if phase := Current(run); phase != nil {
@@ -135,7 +133,7 @@ func AskedAt(run *v1beta1.RecoveryRun) time.Time {
 // OutgoingTarget returns what an approval is for: the cluster that the run deletes, or the run itself
 // if there is none.
 func OutgoingTarget(run *v1beta1.RecoveryRun) v1beta1.Incarnation {
-	if p := run.Status.Previous; p != nil && p.UID != "" {
+	if p := run.Status.Previous; p.HasCluster() {
 		return *p
 	}
 	if old := Isolated(run); old != nil {

@@ -26,7 +26,7 @@ type News struct {
 func RecordRuns(entry *v1beta1.ScheduleRecord, plan string, runs []v1beta1.RecoveryRun, now time.Time) News {
 	var finished []*v1beta1.RecoveryRun
 	for i := range runs {
-		if runs[i].Status.FinishedAt != nil {
+		if runs[i].Finished() {
 			finished = append(finished, &runs[i])
 		}
 	}
@@ -93,7 +93,7 @@ func recordResult(transition *v1beta1.Transition, run *v1beta1.RecoveryRun) {
 func resultOf(run *v1beta1.RecoveryRun) v1beta1.TransitionResult {
 	s := &run.Status
 	oldData := func(c metav1.Condition) bool { return c.Reason == v1beta1.ReasonDataTooOld }
-	missed := run.Spec.Operation == v1beta1.OperationDrill && meta.IsStatusConditionFalse(s.Conditions, v1beta1.ConditionObjectiveMet)
+	missed := run.IsDrill() && meta.IsStatusConditionFalse(s.Conditions, v1beta1.ConditionObjectiveMet)
 	switch {
 	case s.Failure == nil && !missed:
 		return v1beta1.TransitionSucceeded
@@ -112,12 +112,12 @@ func resultOf(run *v1beta1.RecoveryRun) v1beta1.TransitionResult {
 // Changes reports whether a run created the cluster of its plan or began to delete it. A run that was refused
 // before that left the cluster as it was.
 func Changes(run *v1beta1.RecoveryRun) bool {
-	if run.Spec.Operation == v1beta1.OperationDrill {
+	if run.IsDrill() {
 		return false
 	}
 	previous, target := run.Status.Previous, run.Status.Target
-	succeeded := run.Status.FinishedAt != nil && run.Status.Failure == nil
-	created := target != nil && target.UID != ""
+	succeeded := run.Finished() && run.Status.Failure == nil
+	created := target.HasCluster()
 	deleted := previous != nil && run.Status.Deletion.RequestedAt != nil
 	return succeeded || created || deleted
 }
@@ -149,7 +149,7 @@ func downtime(entry *v1beta1.ScheduleRecord, run *v1beta1.RecoveryRun) time.Dura
 // recoveryTime returns how long a successful rebuild or drill took. A failover has other steps.
 func recoveryTime(run *v1beta1.RecoveryRun) (time.Duration, bool) {
 	s := &run.Status
-	likeRebuild := run.Spec.Operation == v1beta1.OperationRebuild || run.Spec.Operation == v1beta1.OperationDrill
+	likeRebuild := run.Spec.Operation == v1beta1.OperationRebuild || run.IsDrill()
 	recovered := s.Failure == nil && s.StartedAt != nil && s.RecoveredAt != nil
 	if !likeRebuild || !recovered || run.Spec.Rebuild.RetryOf != "" {
 		return 0, false

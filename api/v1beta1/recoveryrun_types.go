@@ -3,6 +3,7 @@ package v1beta1
 import (
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 )
@@ -47,6 +48,14 @@ func (r *RecoveryRun) IsDrill() bool { return r.Spec.Operation == OperationDrill
 
 // IsTeardown reports whether the operation of the run is Teardown.
 func (r *RecoveryRun) IsTeardown() bool { return r.Spec.Operation == OperationTeardown }
+
+// Finished reports whether the run has its result.
+func (r *RecoveryRun) Finished() bool { return r.Status.FinishedAt != nil }
+
+// Condition returns the condition of a type; nil if the run does not have it.
+func (r *RecoveryRun) Condition(kind string) *metav1.Condition {
+	return meta.FindStatusCondition(r.Status.Conditions, kind)
+}
 
 // RecoveryRunList is a list of runs.
 //

@@ -180,3 +180,6 @@ type VerificationSummary struct {
 	// +optional
 	Skipped int32 `json:"skipped,omitempty"`
 }
+
+// HasCluster reports whether a run has found or created the Cluster itself, and not only its name or its remains. It is false for nil.
+func (i *Incarnation) HasCluster() bool { return i != nil && i.UID != "" }

@@ -133,7 +133,7 @@ func endRun(o *object, at time.Time) error {
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, run); err != nil {
 		return err
 	}
-	if run.Status.FinishedAt == nil {
+	if !run.Finished() {
 		failure := v1beta1.Failure{Phase: v1beta1.PhasePreflight, Reason: v1beta1.ReasonRestored,
 			Message: "the run was not finished when the management cluster was backed up, and a restored run never continues"}
 		if current := recovery.Current(run); current != nil {

@@ -70,7 +70,7 @@ func (c *Context) find(ctx context.Context) (plan *v1beta1.RecoveryPlan, drill s
 	if err = c.Management.Get(ctx, c.Key, plan); !apierrors.IsNotFound(err) {
 		return plan, "", err
 	}
-	if err = c.Management.Get(ctx, c.Key, run); err == nil && run.Spec.Operation == v1beta1.OperationDrill {
+	if err = c.Management.Get(ctx, c.Key, run); err == nil && run.IsDrill() {
 		err = c.Management.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}, plan)
 		drill = run.Name
 	}

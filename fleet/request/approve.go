@@ -74,7 +74,7 @@ func Approve(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, giv
 func Reject(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, reason string) (*v1beta1.RunApproval, error) {
 	asked, err := askedOf(run, false)
 	switch {
-	case err != nil && run.Status.FinishedAt == nil:
+	case err != nil && !run.Finished():
 		return nil, RefusedError(fmt.Sprintf("run %[1]s does not need approval. To stop it: refloat run cancel %[1]s -n %s --reason WHY",
 			run.Name, run.Namespace))
 	case err != nil:
@@ -114,7 +114,7 @@ func answerTo(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, di
 // askedOf returns the digest of what the run needs an approval for.
 func askedOf(run *v1beta1.RecoveryRun, unfenced bool) (string, error) {
 	switch digest := recovery.AwaitedDigest(run); {
-	case run.Status.FinishedAt != nil:
+	case run.Finished():
 		return "", RefusedError(fmt.Sprintf("run %s does not need approval: it has finished", run.Name))
 	case digest != "" && unfenced == recovery.AskedUnfenced(run):
 		return digest, nil

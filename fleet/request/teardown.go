@@ -75,7 +75,7 @@ func (a *agenda) teardowns(plan *v1beta1.RecoveryPlan, now time.Time) (first, st
 func (a *agenda) unfinished(plan *v1beta1.RecoveryPlan) (runs []*v1beta1.RecoveryRun) {
 	for i := range a.runs.Items {
 		run := &a.runs.Items[i]
-		if run.Spec.PlanRef.Name == plan.Name && run.Spec.Operation == v1beta1.OperationTeardown && run.Status.FinishedAt == nil {
+		if run.Spec.PlanRef.Name == plan.Name && run.IsTeardown() && !run.Finished() {
 			runs = append(runs, run)
 		}
 	}

@@ -78,7 +78,7 @@ func changeOf(run *v1beta1.RecoveryRun) (c change) {
 		c.before = s.Previous.UID
 	}
 	switch began := recovery.Entered(run, v1beta1.PhaseProvision); {
-	case run.Spec.Operation == v1beta1.OperationTeardown && c.before != "" && s.FinishedAt != nil && s.Failure == nil:
+	case run.IsTeardown() && c.before != "" && s.FinishedAt != nil && s.Failure == nil:
 		c.at, c.scheduled = s.FinishedAt.Time, run.Spec.Schedule != nil
 	case began != nil && s.Target != nil && changesCluster(run):
 		c.at, c.after = began.StartedAt.Time, s.Target.UID

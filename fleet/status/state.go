@@ -87,7 +87,7 @@ func incoming(run *v1beta1.RecoveryRun) string {
 }
 
 func changesCluster(run *v1beta1.RecoveryRun) bool {
-	return run.Spec.Operation != v1beta1.OperationDrill
+	return !run.IsDrill()
 }
 
 // creates reports whether a run is creating the cluster of a plan.

@@ -86,7 +86,7 @@ func planView(v *visit) error {
 	}
 	runs.Items = append(runs.Items, failovers...)
 	details.Runs = latest(runs.Items, v.now)
-	recoveries := slices.DeleteFunc(runs.Items, func(r v1beta1.RecoveryRun) bool { return r.Spec.Operation == v1beta1.OperationTeardown })
+	recoveries := slices.DeleteFunc(runs.Items, func(r v1beta1.RecoveryRun) bool { return r.IsTeardown() })
 	history := report.HistoryOf(recoveries, key.Name, v.now.AddDate(0, 0, 1), report.MaxHistory) // clocks can differ
 	objective := 0.0
 	if c.Objective != nil {

@@ -74,7 +74,7 @@ func runView(v *visit) error {
 		details.Answer.OfferPoint(run, plan, "")
 	}
 	p := page{Title: run.Name, Tab: "clusters"}
-	if run.Status.FinishedAt == nil {
+	if !run.Finished() {
 		p.Refresh = 1
 		if a := run.Status.Approval; a != nil && a.ApprovedAt == nil {
 			details.Asked, details.Outgoing = a, recovery.OutgoingSide(run).Cluster
@@ -103,7 +103,7 @@ func phasesOf(run *v1beta1.RecoveryRun, now time.Time) []phase {
 		}
 		phases = append(phases, p)
 	}
-	if run.Status.FinishedAt == nil && run.Status.Failure == nil {
+	if !run.Finished() && run.Status.Failure == nil {
 		for _, name := range recovery.Sequence(run) {
 			if recovery.Entered(run, name) == nil {
 				phases = append(phases, phase{Name: name, Progress: pending})

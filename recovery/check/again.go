@@ -18,7 +18,7 @@ func (c *Checker) CheckAgain(ctx context.Context, run *v1beta1.RecoveryRun, m *r
 	s.Deletes = run.Status.Deletion.Objects
 	s.Blockers = run.Status.Blockers
 	s.Owners = slices.Clone(run.Status.GitOpsOwners)
-	if target := run.Status.Target; target != nil && target.UID != "" { // the standby exists
+	if target := run.Status.Target; target.HasCluster() { // the standby exists
 		s.Target = target
 	}
 	err := s.untilBlocked(ctx, secondLook)

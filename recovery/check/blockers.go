@@ -27,7 +27,7 @@ func findBlockers(ctx context.Context, s *Subject) []Finding {
 	}
 	s.plan, s.now = plan, s.Clock.Now()
 	s.registries = forRun(run, s.Previous)
-	s.deletes = intent.Deletes() && s.previousExists()
+	s.deletes = intent.Deletes() && s.Previous.HasCluster()
 	s.unsteady = verdict.FoundUnsteady(plan, s.Manifests.Rendered.Commit)
 	findings := s.all(ctx, commits)
 	if ctx.Err() != nil {

@@ -56,7 +56,7 @@ func caKeepable(ctx context.Context, s *Subject) error {
 
 // saveCAKeys copies the CA keys to the store. No override skips it, because they are deleted even with a dead cluster.
 func saveCAKeys(ctx context.Context, s *Subject) []Finding {
-	if !point.KeepsCAKeys(s.scope()) || !s.previousExists() {
+	if !point.KeepsCAKeys(s.scope()) || !s.Previous.HasCluster() {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeLimit)

@@ -186,7 +186,7 @@ func occasionOf(run *v1beta1.RecoveryRun) occasions {
 		return retries
 	case recovery.FailsOver(run):
 		return failovers
-	case run.Spec.Operation == v1beta1.OperationDrill:
+	case run.IsDrill():
 		return drills
 	}
 	return deletions

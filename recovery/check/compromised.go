@@ -23,7 +23,7 @@ import (
 func findCompromised(ctx context.Context, s *Subject) []Finding {
 	run := s.run
 	plan := run.Status.Pinned.Plan
-	if !recovery.AfterAttack(run) || run.Spec.Operation != v1beta1.OperationRebuild || s.previousExists() {
+	if !recovery.AfterAttack(run) || run.Spec.Operation != v1beta1.OperationRebuild || s.Previous.HasCluster() {
 		return nil
 	}
 	clusters, old, err := s.earlierCluster(ctx, s.scope())

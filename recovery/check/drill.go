@@ -74,7 +74,7 @@ const (
 // pinOtherServers records the addresses that the guard of a drill closes. A later rendering must get the same ones.
 // A name that does not resolve here stays open, because the drill must not depend on the DNS of other clusters.
 func (c *Checker) pinOtherServers(ctx context.Context, run *v1beta1.RecoveryRun) error {
-	if run.Spec.Operation != v1beta1.OperationDrill {
+	if !run.IsDrill() {
 		return nil
 	}
 	scope := recovery.ScopeOf(run)

@@ -244,7 +244,7 @@ func withTimeoutIfDead(ctx context.Context, run *v1beta1.RecoveryRun, limit time
 func lossOfOld(ctx context.Context, s *Subject) []Finding {
 	run := s.run
 	intent := recovery.IntentOf(run)
-	if !s.previousExists() {
+	if !s.Previous.HasCluster() {
 		return nil
 	}
 	if !intent.Deletes() {

@@ -37,7 +37,7 @@ func drillIsDue(ctx context.Context, s *Subject) []Finding {
 
 // neverCompared returns a sentence if Refloat did not create the previous cluster, and no drill has read it.
 func (s *Subject) neverCompared(ctx context.Context) (string, error) {
-	if !s.previousExists() || s.Renderer.Points == nil {
+	if !s.Previous.HasCluster() || s.Renderer.Points == nil {
 		return "", nil
 	}
 	scope := s.scope()

@@ -58,9 +58,9 @@ func shortTimeoutOf(run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) tim
 	switch {
 	case recovery.IntentOf(run).Dead():
 		return ungracefulProbe
-	case previous == nil || previous.UID == "":
+	case !previous.HasCluster():
 		return imagesOfNew
-	case previous.KubeSystemUID == "" && run.Spec.Schedule == nil && run.Spec.Operation != v1beta1.OperationTeardown:
+	case previous.KubeSystemUID == "" && run.Spec.Schedule == nil && !run.IsTeardown():
 		return ungracefulProbe // a user replaces a cluster that does not answer
 	}
 	return 0

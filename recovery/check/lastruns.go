@@ -48,7 +48,7 @@ func recordKnowsLastTest(ctx context.Context, s *Subject) []Finding {
 	switch {
 	case problem == "":
 		return failure(err)
-	case !s.previousExists(), leavesDead:
+	case !s.Previous.HasCluster(), leavesDead:
 		return warning(problem, remedy)
 	}
 	return blocker(problem, remedy)

@@ -34,7 +34,7 @@ const untouchedFor = time.Hour
 // at once.
 func checkLoss(ctx context.Context, s *Subject) []Finding {
 	run := s.run
-	if !s.previousExists() || s.skipsLoss() {
+	if !s.Previous.HasCluster() || s.skipsLoss() {
 		return nil // there is nothing to lose, or it is unknown what
 	}
 	began := s.Clock.Now()

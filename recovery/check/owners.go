@@ -40,7 +40,7 @@ func findOwners(ctx context.Context, s *Subject) []Finding {
 
 func ownersOfPrevious(ctx context.Context, s *Subject) error {
 	scope := s.scope()
-	if !s.previousExists() || !scope.Intent.Deletes() {
+	if !s.Previous.HasCluster() || !scope.Intent.Deletes() {
 		return nil
 	}
 	clusters, err := s.ClustersOf(ctx, scope, s.Previous.Name)

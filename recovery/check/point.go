@@ -43,7 +43,7 @@ func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*S
 		return s, err
 	case recovery.MayFallBack(run) && s.unusableCommit(err) != nil && pointMayDecide(ctx, s):
 		return c.fallBack(ctx, run, s, err)
-	case recovery.IntentOf(run).Automated(), run.Spec.Operation == v1beta1.OperationTeardown:
+	case recovery.IntentOf(run).Automated(), run.IsTeardown():
 	case (s.badCommit || s.silent) && s.hasPoint(ctx):
 		return s, withRemark(err, "To use the last verified recovery point instead, start a run with --last-verified")
 	}
@@ -57,7 +57,7 @@ func leaveTimeForPoint(ctx context.Context, s *Subject) (context.Context, contex
 	if deadline.IsZero() || s.Renderer.Points == nil || run.Status.Pinned.Point != "" || !recovery.MayFallBack(run) {
 		return context.WithCancel(ctx)
 	}
-	replacesWorking := run.Spec.Operation != v1beta1.OperationTeardown && onlyFailedCluster(ctx, s) != nil
+	replacesWorking := !run.IsTeardown() && onlyFailedCluster(ctx, s) != nil
 	if replacesWorking || !s.hasPoint(ctx) {
 		return context.WithCancel(ctx)
 	}
@@ -149,7 +149,7 @@ func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1beta1.RecoveryRun
 
 // onlyFailedCluster keeps a fallback from replacing a cluster that may work with an older one.
 func onlyFailedCluster(ctx context.Context, s *Subject) error {
-	if recovery.IntentOf(s.run).Dead() || !s.previousExists() {
+	if recovery.IntentOf(s.run).Dead() || !s.Previous.HasCluster() {
 		return nil
 	}
 	known, err := s.record(ctx)
@@ -191,7 +191,7 @@ func (s *Subject) isBetterThan(other *Subject, failed error) bool {
 // A bad commit still stops a teardown, unless the cluster was already made from a point: a cluster that has
 // followed Git is newer than what the next morning would bring.
 func pointMayDecide(ctx context.Context, s *Subject) bool {
-	if s.run.Spec.Operation != v1beta1.OperationTeardown {
+	if !s.run.IsTeardown() {
 		return onlyFailedCluster(ctx, s) == nil
 	}
 	if s.silent {
@@ -283,7 +283,7 @@ func (s *Subject) hasPoint(ctx context.Context) bool {
 // fallbackFrom returns PinnedInputs.FallbackFrom for a run that has passed its checks.
 func (s *Subject) fallbackFrom(ctx context.Context) v1beta1.Phase {
 	run, m := s.run, s.Manifests.Rendered
-	if s.Renderer.Points == nil || !recovery.MayFallBack(run) || run.Spec.Operation == v1beta1.OperationTeardown {
+	if s.Renderer.Points == nil || !recovery.MayFallBack(run) || run.IsTeardown() {
 		return ""
 	}
 	entries, q := s.points(ctx)

@@ -205,7 +205,7 @@ const storeLook = 10 * time.Second
 // storeComplete only warns while the cluster exists, because its deletion saves the Secrets again.
 func storeComplete(ctx context.Context, s *Subject) []Finding {
 	found := storeHasItsFiles(ctx, s)
-	if len(found) > 0 && s.previousExists() {
+	if len(found) > 0 && s.Previous.HasCluster() {
 		return warning(found[0].Message, "")
 	}
 	return found
@@ -237,7 +237,7 @@ func recordKnowsTheStore(ctx context.Context, s *Subject) []Finding {
 	}
 	message := fmt.Sprintf("ClusterRecord %s is newer than the recovery points and kept Secrets of that name, so they are not used; "+
 		"if they are yours, run refloat cluster restore %s -n %s", plan.Cluster.Name, q.Plan.Name, q.Plan.Namespace)
-	deletes := s.previousExists() && intent.Graceful() && intent.Deletes()
+	deletes := s.Previous.HasCluster() && intent.Graceful() && intent.Deletes()
 	hasState := plan.Data != nil || len(plan.KeptSecrets) > 0 || plan.Cluster.CA == v1beta1.CAKeep
 	overridden := s.run != nil && s.run.Spec.Ignores(v1beta1.OverrideUnrecoverable)
 	if (deletes || hasState && intent.Automated()) && !overridden {

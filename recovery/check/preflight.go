@@ -49,8 +49,8 @@ func findPrevious(ctx context.Context, s *Subject) []Finding {
 // delete, noBlockers decides.
 func applyOrderFinishes(_ context.Context, s *Subject) []Finding {
 	run := s.run
-	stuck, replaces := s.Manifests.Rendered.Stuck, s.previousExists()
-	if stuck == nil || replaces || run.Spec.Operation == v1beta1.OperationTeardown || run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
+	stuck, replaces := s.Manifests.Rendered.Stuck, s.Previous.HasCluster()
+	if stuck == nil || replaces || run.IsTeardown() || run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
 		return nil
 	}
 	return refusal(v1beta1.ReasonStateInvalid, "%v", stuck)

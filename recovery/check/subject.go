@@ -168,9 +168,6 @@ func (s *Subject) scope() recovery.Scope {
 	return recovery.ScopeOf(s.run)
 }
 
-// previousExists reports whether the run found a Cluster, and not only the remains of one.
-func (s *Subject) previousExists() bool { return s.Previous != nil && s.Previous.UID != "" }
-
 // record reads the ClusterRecord of the cluster that the run creates.
 func (s *Subject) record(ctx context.Context) (v1beta1.ClusterRecordSpec, error) {
 	return s.ClusterRecord(ctx, s.scope().Namespace, s.scope().Cluster)

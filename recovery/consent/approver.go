@@ -31,10 +31,10 @@ func RecordDemand(run *v1beta1.RecoveryRun, d *recovery.Demand) {
 // demanded fails a run that started without approval before an administrator required it.
 func demanded(o recovery.Observation) *recovery.Decision {
 	previous := o.Run.Status.Previous
-	if o.Demand == nil || o.Run.Spec.Operation == v1beta1.OperationDrill || !recovery.IntentOf(o.Run).Deletes() {
+	if o.Demand == nil || o.Run.IsDrill() || !recovery.IntentOf(o.Run).Deletes() {
 		return nil
 	}
-	if previous == nil || previous.UID == "" || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1beta1.TeardownNeedsApproval {
+	if !previous.HasCluster() || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1beta1.TeardownNeedsApproval {
 		return nil
 	}
 	return new(recovery.Failedf(o, v1beta1.ReasonApprovalRequired,

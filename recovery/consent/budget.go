@@ -128,7 +128,7 @@ func seenSlot(slot v1beta1.TeardownSlot, run *v1beta1.RecoveryRun, now time.Time
 		return slot
 	}
 	slot.DeletedAt = run.Status.Deletion.RequestedAt.DeepCopy() // a recorded deletion may have been withdrawn since
-	slot.Finished = run.Status.FinishedAt != nil
+	slot.Finished = run.Finished()
 	return slot
 }
 

@@ -18,7 +18,7 @@ const slotAgain = time.Minute
 // budgets apply.
 func NeedsSlot(run *v1beta1.RecoveryRun) bool {
 	p := run.Status.Previous
-	return !recovery.CleaningUp(run) && p != nil && p.UID != "" && !recovery.DeletionRequested(run)
+	return !recovery.CleaningUp(run) && p.HasCluster() && !recovery.DeletionRequested(run)
 }
 
 // WithSlots takes a slot of each budget before the run touches its cluster; nil if it has them.

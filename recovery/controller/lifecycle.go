@@ -41,7 +41,7 @@ func (r *Reconciler) cleanUp(ctx context.Context, o recovery.Observation) error 
 }
 
 func (r *Reconciler) setFinalizer(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	if o.Run.Status.FinishedAt != nil {
+	if o.Run.Finished() {
 		if err := r.budgets.Settle(ctx, o.Run); err != nil {
 			return err
 		}
@@ -86,7 +86,7 @@ func (r *Reconciler) downSince(ctx context.Context, run *v1beta1.RecoveryRun, pl
 	if p := run.Spec.Proposal; p != nil {
 		return &p.OutageSince
 	}
-	if run.Spec.Operation == v1beta1.OperationDrill || run.Spec.Operation == v1beta1.OperationTeardown {
+	if run.IsDrill() || run.IsTeardown() {
 		return nil
 	}
 	policies := &v1beta1.FailoverPolicyList{}

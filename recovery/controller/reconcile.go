@@ -115,7 +115,7 @@ func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, d
 	if fault != nil && recovery.Current(o.Run) != nil && !decide.CleanupPending(o) && d.Action != recovery.MarkApplied {
 		return r.fail(ctx, o, recovery.Failed(o, fault))
 	}
-	if o.Run.Status.FinishedAt != nil {
+	if o.Run.Finished() {
 		return fmt.Errorf("%s: %w", step, err) // a finished run is not changed any more
 	}
 	waiting := fmt.Sprintf("%s to succeed, retrying: %v", step, err)
@@ -212,7 +212,7 @@ func sooner(a, b time.Duration) time.Duration {
 func (r *Reconciler) forget(run *v1beta1.RecoveryRun) {
 	r.Work.Drop(run.UID)
 	r.observer.Forget(run.UID)
-	if run.Status.FinishedAt != nil || run.DeletionTimestamp != nil {
+	if run.Finished() || run.DeletionTimestamp != nil {
 		r.claims.Forget(run.UID)
 	}
 }

@@ -130,7 +130,7 @@ func (r *Registrar) guard(ctx context.Context) (cluster capi.Observation, err er
 
 // usesHubs reports whether a run can call the hubs of a plan now. One that waits for a user cannot.
 func usesHubs(run *v1beta1.RecoveryRun, plan string) bool {
-	if !failover.Involves(run, plan) || run.Status.FinishedAt != nil || run.Spec.Operation == v1beta1.OperationDrill {
+	if !failover.Involves(run, plan) || run.Finished() || run.IsDrill() {
 		return false
 	}
 	return recovery.PhaseOf(run) != v1beta1.PhaseApproval

@@ -72,7 +72,7 @@ func (r *Reconciler) elsewhere(ctx context.Context, o recovery.Observation) (ctr
 		return ctrl.Result{}, err
 	case r.observer.ShardDown(shard.Of(o.Run)):
 		return r.abandoned(ctx, o, urgent != "")
-	case urgent == "" || o.Run.Status.FinishedAt != nil || o.Run.Annotations[keys.AnnotationYieldTo] != "":
+	case urgent == "" || o.Run.Finished() || o.Run.Annotations[keys.AnnotationYieldTo] != "":
 		return ctrl.Result{}, nil
 	}
 	return ctrl.Result{}, r.patchMetadata(ctx, o.Run, func(m *metav1.ObjectMeta) {
@@ -84,7 +84,7 @@ func (r *Reconciler) elsewhere(ctx context.Context, o recovery.Observation) (ctr
 // after takeOverAfter, or at once if it is for an outage, is in the way, or has little left to do.
 func (r *Reconciler) abandoned(ctx context.Context, o recovery.Observation, inTheWay bool) (ctrl.Result, error) {
 	run := o.Run.DeepCopy()
-	ends := run.Status.FinishedAt != nil || run.Spec.Cancel != nil || run.DeletionTimestamp != nil
+	ends := run.Finished() || run.Spec.Cancel != nil || run.DeletionTimestamp != nil
 	if inTheWay || ends || recovery.IntentOf(run).Urgent {
 		return ctrl.Result{}, r.unshard(ctx, run)
 	}
@@ -113,7 +113,7 @@ func (r *Reconciler) patchMetadata(ctx context.Context, run *v1beta1.RecoveryRun
 func (r *Reconciler) concerns(o client.Object) bool {
 	run, ok := o.(*v1beta1.RecoveryRun)
 	if role := r.observer.Role; ok && role.Coordinates() && !role.CarriesOut(run) {
-		mayYield := run.Spec.Operation == v1beta1.OperationDrill && recovery.CleaningUp(run)
+		mayYield := run.IsDrill() && recovery.CleaningUp(run)
 		return mayYield || r.observer.ShardDown(shard.Of(run))
 	}
 	return ok

@@ -73,7 +73,7 @@ func (r *Reconciler) archive(ctx context.Context, a action.Attempt) (any, error)
 	defer cancel()
 	err := work.Safely(bounded, func() error { return r.History.Archive(bounded, run) })
 	// These runs can let writes go on, and store no verified point for the plan that has the last backup.
-	if s := run.Status; s.Target != nil && run.Spec.Operation != v1beta1.OperationDrill && (s.Failure != nil || recovery.FailsOver(run)) {
+	if s := run.Status; s.Target != nil && !run.IsDrill() && (s.Failure != nil || recovery.FailsOver(run)) {
 		r.Points.StoreData(bounded, run)
 	}
 	return archived{err}, ctx.Err()

@@ -24,7 +24,7 @@ import (
 // finished selects runs that have their result. They may still have to clean up.
 func finished(o client.Object) bool {
 	run, ok := o.(*v1beta1.RecoveryRun)
-	return ok && run.Status.FinishedAt != nil
+	return ok && run.Finished()
 }
 
 // stepsAside selects unfinished runs that others no longer wait for, or not for all of it.
@@ -80,11 +80,11 @@ func waitingBehind(cached client.Reader, maxActive int) handler.MapFunc {
 func drillsInTheWay(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		run, ok := o.(*v1beta1.RecoveryRun)
-		if !ok || run.Status.FinishedAt != nil || run.Spec.Operation == v1beta1.OperationDrill {
+		if !ok || run.Finished() || run.IsDrill() {
 			return nil
 		}
 		return runsAmong(ctx, cached, run.Namespace, queue.Of(v1beta1.OperationDrill), func(other *v1beta1.RecoveryRun) bool {
-			running := other.Status.StartedAt != nil && other.Status.FinishedAt == nil
+			running := other.Status.StartedAt != nil && !other.Finished()
 			return running && drill.MoreUrgent(other, []v1beta1.RecoveryRun{*run}, access.ClusterOf(ctx, cached, run.Namespace)) != ""
 		})
 	}
@@ -163,7 +163,7 @@ func requestedBy(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1beta1.RecoveryRun) bool {
 			by := run.Spec.Schedule
-			return by != nil && by.Name == o.GetName() && run.Status.StartedAt == nil && run.Status.FinishedAt == nil
+			return by != nil && by.Name == o.GetName() && run.Status.StartedAt == nil && !run.Finished()
 		})
 	}
 }
@@ -184,7 +184,7 @@ func stoppedBy(cached client.Reader) handler.MapFunc {
 func waitingForShard(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		return runsAmong(ctx, cached, o.GetNamespace(), queue.OfPlan(o.GetName()), func(run *v1beta1.RecoveryRun) bool {
-			return run.Status.StartedAt == nil && run.Status.FinishedAt == nil
+			return run.Status.StartedAt == nil && !run.Finished()
 		})
 	}
 }

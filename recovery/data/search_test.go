@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"errors"
 	"flag"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"

@@ -19,7 +19,7 @@ import (
 
 // whenFinished cleans up after a run that has its result.
 func whenFinished(o recovery.Observation) *recovery.Decision {
-	if o.Run.Status.FinishedAt == nil {
+	if !o.Run.Finished() {
 		return nil
 	}
 	switch {
@@ -142,10 +142,10 @@ func pointless(o recovery.Observation) *recovery.Fault {
 		return notStarted(o)
 	}
 	evidence := cmp.Or(recovery.NamesEvidence(o.Plan), recovery.NamesEvidence(o.Sides.From), recovery.NamesEvidence(o.Sides.To))
-	if evidence != nil && run.Spec.Operation != v1beta1.OperationDrill {
+	if evidence != nil && !run.IsDrill() {
 		return evidence
 	}
-	if run.Spec.Operation == v1beta1.OperationTeardown { // other runs may find nothing to delete
+	if run.IsTeardown() { // other runs may find nothing to delete
 		if fault := consent.HeldBy(o, o.Plan.Spec.Cluster.Name); fault != nil {
 			return fault
 		}
@@ -253,7 +253,7 @@ func whenFailed(o recovery.Observation) *recovery.Decision {
 	if recovery.CleaningUp(o.Run) && failure.Phase != v1beta1.PhaseCleanup {
 		return nil // under way, with its own limit
 	}
-	made := o.Run.Spec.Operation == v1beta1.OperationDrill && o.Run.Status.Target != nil && !drill.Misdirected(failure)
+	made := o.Run.IsDrill() && o.Run.Status.Target != nil && !drill.Misdirected(failure)
 	if made && recovery.Entered(o.Run, v1beta1.PhaseCleanup) == nil {
 		return &recovery.Decision{Action: recovery.CleanUp}
 	}

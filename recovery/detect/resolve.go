@@ -36,7 +36,7 @@ func resolution(o Observation, v Verdict) (how string, changed bool) {
 // ended earlier left a cluster that was still found dead.
 func EndedBy(outage *v1beta1.Outage, runs []*v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	for _, run := range runs {
-		if at := recovery.RecoveredAt(run); at != nil && at.After(outage.ConfirmedAt.Time) && run.Spec.Operation != v1beta1.OperationDrill {
+		if at := recovery.RecoveredAt(run); at != nil && at.After(outage.ConfirmedAt.Time) && !run.IsDrill() {
 			return run
 		}
 	}
@@ -77,7 +77,7 @@ func resolved(o Observation, outage *v1beta1.Outage, v Verdict) string {
 func (o Observation) replaces(run *v1beta1.RecoveryRun) bool {
 	target := run.Status.Target
 	created := target != nil && target.UID == o.Cluster
-	return run.Status.FinishedAt == nil && (consent.Leaves(run) || created)
+	return !run.Finished() && (consent.Leaves(run) || created)
 }
 
 func downtime(outage *v1beta1.Outage, until time.Time) string {

@@ -33,7 +33,7 @@ func Recall(outage *v1beta1.Outage) *Run {
 func Concerns(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, run *v1beta1.RecoveryRun) bool {
 	plan, end := PlanOf(policy, outage), run.Status.FinishedAt
 	involved := recovery.OutgoingSide(run).Plan == plan || recovery.IncomingSide(run).Plan == plan
-	return involved && run.Spec.Operation != v1beta1.OperationDrill && (end == nil || end.After(outage.ConfirmedAt.Time))
+	return involved && !run.IsDrill() && (end == nil || end.After(outage.ConfirmedAt.Time))
 }
 
 // Awaits reports whether a policy still needs a finished run: to record its result, to repeat it, or to resolve an outage.
@@ -51,5 +51,5 @@ func Awaits(policy *v1beta1.FailoverPolicy, run *v1beta1.RecoveryRun) bool {
 }
 
 func tearsDown(run *v1beta1.RecoveryRun) bool {
-	return run.Spec.Operation == v1beta1.OperationTeardown && recovery.ResultOf(run) == v1beta1.ResultSucceeded
+	return run.IsTeardown() && recovery.ResultOf(run) == v1beta1.ResultSucceeded
 }

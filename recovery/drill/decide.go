@@ -19,9 +19,9 @@ func MoreUrgent(drill *v1beta1.RecoveryRun, all []v1beta1.RecoveryRun, clusterOf
 	for i := range all {
 		other := &all[i]
 		switch {
-		case drill.Spec.Operation != v1beta1.OperationDrill || other.Spec.Operation == v1beta1.OperationDrill:
+		case !drill.IsDrill() || other.IsDrill():
 		case other.Namespace != drill.Namespace || !concerns(other, drill, clusterOf):
-		case other.Status.FinishedAt != nil || other.Status.Failure != nil || other.DeletionTimestamp != nil:
+		case other.Finished() || other.Status.Failure != nil || other.DeletionTimestamp != nil:
 		case other.Spec.Cancel != nil:
 		case other.Spec.Schedule != nil && !yieldsToSchedules(drill):
 		case first == nil || older(other, first):
@@ -54,7 +54,7 @@ func older(a, b *v1beta1.RecoveryRun) bool {
 // WhenOutranked ends a drill that blocks a more urgent run, unless it already has its outcome.
 // During the cleanup it releases the lock, because only what the drill created is left to delete.
 func WhenOutranked(o recovery.Observation) *recovery.Decision {
-	if o.MoreUrgent == "" || o.Run.Spec.Operation != v1beta1.OperationDrill {
+	if o.MoreUrgent == "" || !o.Run.IsDrill() {
 		return nil
 	}
 	switch {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -105,7 +104,7 @@ func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
 	waiting := fmt.Sprintf("a decision, because Cluster %s could not be fenced: make sure that it is stopped, "+
 		"then run refloat run approve %s -n %s --unfenced --reason WHY, or refloat run cancel %s -n %s --reason WHY",
 		recovery.OutgoingSide(o.Run).Cluster, o.Run.Name, o.Run.Namespace, o.Run.Name, o.Run.Namespace)
-	if c := meta.FindStatusCondition(o.Run.Status.Conditions, v1beta1.ConditionFenced); c != nil {
+	if c := o.Run.Condition(v1beta1.ConditionFenced); c != nil {
 		waiting += " (" + c.Message + ")"
 	}
 	if len(refused) > 0 {

@@ -55,7 +55,7 @@ func Reattach(o recovery.Observation) *recovery.Decision {
 // because they would no longer trust the live cluster.
 func Announce(o recovery.Observation) *recovery.Decision {
 	for _, hub := range o.Run.Status.Pinned.Plan.Hubs {
-		if !hub.Announce || o.Run.Spec.Operation == v1beta1.OperationDrill {
+		if !hub.Announce || o.Run.IsDrill() {
 			continue
 		}
 		call := recovery.HubCall(o.Run, v1beta1.CallAnnounce, hub)

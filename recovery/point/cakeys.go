@@ -70,7 +70,7 @@ func (k Keeper) CAKeysOf(ctx context.Context, scope recovery.Scope, of *v1beta1.
 	if k.Points == nil {
 		return nil, false, errNoStoreForCA
 	}
-	if of == nil || of.UID == "" {
+	if !of.HasCluster() {
 		keys, err = k.savedCAKeys(ctx, scope, false)
 		return keys, false, err
 	}
@@ -115,10 +115,10 @@ func (k Keeper) savedCAKeys(ctx context.Context, scope recovery.Scope, required 
 // keys are then retired, so that no later cluster gets them. If the store fails at that, it only warns, except after an attack.
 func (k Keeper) CAKeysForNewCluster(ctx context.Context, run *v1beta1.RecoveryRun) (capi.CAKeys, error) {
 	switch previous := run.Status.Previous; {
-	case k.Points == nil || run.Spec.Operation == v1beta1.OperationDrill:
+	case k.Points == nil || run.IsDrill():
 		return nil, nil
 	case KeepsCAKeys(recovery.ScopeOf(run)):
-		return k.savedCAKeys(ctx, recovery.ScopeOf(run), previous != nil && previous.UID != "")
+		return k.savedCAKeys(ctx, recovery.ScopeOf(run), previous.HasCluster())
 	}
 	cluster, afterAttack := recovery.IncomingSide(run).Cluster, recovery.AfterAttack(run)
 	return nil, k.ChangeClusterRecord(ctx, run.Namespace, cluster, func(record *v1beta1.ClusterRecordSpec) error {

@@ -75,7 +75,7 @@ func missingNote(run *v1beta1.RecoveryRun, saved []corev1.Secret) string {
 	switch {
 	case len(missing) == 0:
 		return ""
-	case run.Spec.Operation == v1beta1.OperationDrill:
+	case run.IsDrill():
 		return "; a drill gets no kept Secrets"
 	}
 	return "; no copy was found of " + recovery.Some(missing)

@@ -120,7 +120,7 @@ func (k Keeper) AddPoint(ctx context.Context, p Point) (name string, err error) 
 // AddVerified stores the point that a run has verified, and the Secrets and CA keys of its cluster. It only warns
 // about these copies, because they are for a failure of the cluster.
 func (k Keeper) AddVerified(ctx context.Context, run *v1beta1.RecoveryRun, p Point) (name string, err error) {
-	target, drill := run.Status.Target, run.Spec.Operation == v1beta1.OperationDrill
+	target, drill := run.Status.Target, run.IsDrill()
 	p.Verified, p.Operation, p.Restored = true, run.Spec.Operation, run.Status.Data
 	p.Simulated = target != nil && target.Simulated
 	if from := p.Spec.Source.PromotedFrom; from != nil && run.Status.Pinned.Unpromoted == "" {

@@ -20,9 +20,9 @@ func AfterOthers(o recovery.Observation) (recovery.Decision, *recovery.Fault) {
 	for _, other := range o.Others {
 		wanted := "plan " + other.Name + " to be up (spec.after)"
 		judge := mustBeUp
-		if o.Run.Spec.Operation == v1beta1.OperationTeardown {
+		if o.Run.IsTeardown() {
 			wanted, judge = "plan "+other.Name+" to be down (its spec.after names this plan)", mustBeDown
-		} else if o.Run.Spec.Operation == v1beta1.OperationDrill {
+		} else if o.Run.IsDrill() {
 			wanted, judge = "the drill of plan "+other.Name+" (spec.after)", mustBeDrilled
 		}
 		awaited, obstacle := judge(o.Run, other)
@@ -47,7 +47,7 @@ func mustBeUp(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited *v1be
 	up := other.Cluster.Exists && !other.Outage
 	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1beta1.RecoveryRun) bool {
 		// A queued teardown may itself wait for the plan of this run.
-		return isDrill(r) || r.Spec.Operation == v1beta1.OperationTeardown && r.Status.StartedAt == nil || up && idleForLong(r, run)
+		return r.IsDrill() || r.IsTeardown() && r.Status.StartedAt == nil || up && idleForLong(r, run)
 	})
 	if awaited = firstUnfinished(runs); awaited != nil {
 		return awaited, ""
@@ -61,7 +61,7 @@ func idleForLong(run, waiting *v1beta1.RecoveryRun) bool {
 	if run.Status.StartedAt == nil {
 		return run.Spec.Schedule != nil && waiting.Spec.Schedule == nil
 	}
-	return recovery.PhaseOf(run) == v1beta1.PhaseApproval && run.Spec.Operation == v1beta1.OperationTeardown
+	return recovery.PhaseOf(run) == v1beta1.PhaseApproval && run.IsTeardown()
 }
 
 func whyNotUp(run *v1beta1.RecoveryRun, other recovery.OtherPlan, runs []*v1beta1.RecoveryRun) string {
@@ -88,7 +88,7 @@ func whyNotUp(run *v1beta1.RecoveryRun, other recovery.OtherPlan, runs []*v1beta
 func mustBeDown(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited *v1beta1.RecoveryRun, obstacle string) {
 	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1beta1.RecoveryRun) bool {
 		// A queued rebuild may itself wait for the plan of this run.
-		return isDrill(r) || r.Spec.Operation != v1beta1.OperationTeardown && r.Status.StartedAt == nil
+		return r.IsDrill() || !r.IsTeardown() && r.Status.StartedAt == nil
 	})
 	switch awaited, failed := firstUnfinished(runs), failedSince(run, runs); {
 	case awaited != nil:
@@ -106,7 +106,7 @@ func mustBeDown(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited *v1
 // mustBeDrilled orders the drills that users start together. A copy needs no other cluster.
 func mustBeDrilled(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited *v1beta1.RecoveryRun, obstacle string) {
 	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1beta1.RecoveryRun) bool {
-		return !isDrill(r) || recovery.IntentOf(r).Automated() || recovery.IntentOf(run).Automated()
+		return !r.IsDrill() || recovery.IntentOf(r).Automated() || recovery.IntentOf(run).Automated()
 	})
 	if failed := failedSince(run, runs); failed != nil {
 		return nil, didFail(failed)
@@ -114,12 +114,10 @@ func mustBeDrilled(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited 
 	return firstUnfinished(runs), ""
 }
 
-func isDrill(run *v1beta1.RecoveryRun) bool { return run.Spec.Operation == v1beta1.OperationDrill }
-
 // firstUnfinished returns a run that has no result yet; nil if there is none.
 func firstUnfinished(runs []*v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	for _, r := range runs {
-		if r.Status.FinishedAt == nil && recovery.RecoveredAt(r) == nil && !recovery.Keeping(r) {
+		if !r.Finished() && recovery.RecoveredAt(r) == nil && !recovery.Keeping(r) {
 			return r
 		}
 	}

@@ -30,7 +30,7 @@ func slim(o any) (any, error) {
 		return o, nil
 	}
 	run.ManagedFields = nil
-	if run.Status.FinishedAt == nil || len(run.Finalizers) > 0 {
+	if !run.Finished() || len(run.Finalizers) > 0 {
 		return o, nil
 	}
 	s := &run.Status

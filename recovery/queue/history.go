@@ -57,7 +57,7 @@ func Past(plan string, runs []v1beta1.RecoveryRun) []*v1beta1.RecoveryRun {
 func beyond(plan string, runs []v1beta1.RecoveryRun, tooMuch func(run *v1beta1.RecoveryRun, nth int) bool) []*v1beta1.RecoveryRun {
 	var finished []*v1beta1.RecoveryRun
 	for i := range runs {
-		if run := &runs[i]; run.Spec.PlanRef.Name == plan && run.Status.FinishedAt != nil {
+		if run := &runs[i]; run.Spec.PlanRef.Name == plan && run.Finished() {
 			finished = append(finished, run)
 		}
 	}
@@ -86,7 +86,7 @@ func stillNeeded(finished []*v1beta1.RecoveryRun) map[types.UID]bool {
 		}
 	}
 	for _, run := range finished {
-		s, drilled := run.Status, run.Spec.Operation == v1beta1.OperationDrill
+		s, drilled := run.Status, run.IsDrill()
 		if s.Target != nil && !drilled {
 			first("maker of "+s.Target.Name, s.Target.UID != "", run)
 		}

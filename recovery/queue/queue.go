@@ -53,7 +53,7 @@ func occupied(all []v1beta1.RecoveryRun, taken map[types.UID]bool, maxActive int
 	var waiting []*v1beta1.RecoveryRun
 	for i := range all {
 		switch run := &all[i]; {
-		case run.Status.FinishedAt != nil || recovery.CleansUpLate(run):
+		case run.Finished() || recovery.CleansUpLate(run):
 		case run.Status.StartedAt != nil || taken[run.UID]:
 			p.take(run)
 		case waits(run):
@@ -87,7 +87,7 @@ func Behind(run *v1beta1.RecoveryRun, all []v1beta1.RecoveryRun, taken map[types
 // waits reports whether a run waits in a queue. Cancelled runs do not. Neither does one that waits
 // outside: the run of another plan would never get its place, nor would those of other shards.
 func waits(run *v1beta1.RecoveryRun) bool {
-	return run.Spec.Schedule != nil && run.Status.StartedAt == nil && run.Status.FinishedAt == nil &&
+	return run.Spec.Schedule != nil && run.Status.StartedAt == nil && !run.Finished() &&
 		run.Spec.Cancel == nil && run.DeletionTimestamp == nil && !WaitsOutside(run)
 }
 
@@ -110,7 +110,7 @@ func compare(a, b *v1beta1.RecoveryRun) int {
 }
 
 func drillsLast(run *v1beta1.RecoveryRun) int {
-	if run.Spec.Operation == v1beta1.OperationDrill {
+	if run.IsDrill() {
 		return 1
 	}
 	return 0
@@ -123,7 +123,7 @@ func Next(all []v1beta1.RecoveryRun, maxActive int) []*v1beta1.RecoveryRun {
 	next := p.fill(waiting)
 	for i := range all {
 		run := &all[i]
-		queued := run.Status.StartedAt == nil && run.Status.FinishedAt == nil
+		queued := run.Status.StartedAt == nil && !run.Finished()
 		if queued && !waits(run) && !recovery.Unadmitted(run) {
 			next = append(next, run)
 		}

@@ -28,7 +28,7 @@ func Retry(run, failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.Ret
 func WhyNoRetry(failed *v1beta1.RecoveryRun, plan types.UID) string {
 	f, target, pinned := failed.Status.Failure, failed.Status.Target, failed.Status.Pinned
 	switch {
-	case failed.Status.FinishedAt == nil:
+	case !failed.Finished():
 		return "it has not ended"
 	case f == nil:
 		return "it did not fail"
@@ -38,7 +38,7 @@ func WhyNoRetry(failed *v1beta1.RecoveryRun, plan types.UID) string {
 		return "it never started"
 	case pinned.PlanUID != plan:
 		return "it is a run of another plan"
-	case target == nil || target.UID == "":
+	case !target.HasCluster():
 		return "it failed in " + string(f.Phase) + ", before it created a cluster"
 	case f.Reason == v1beta1.ReasonIdentityChanged, f.Reason == v1beta1.ReasonClusterDeleted, f.Reason == v1beta1.ReasonManagementCluster:
 		return "its cluster was replaced or deleted (" + f.Reason + ")"

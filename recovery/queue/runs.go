@@ -62,7 +62,7 @@ func Fields() map[string]client.IndexerFunc {
 	}
 	return map[string]client.IndexerFunc{
 		fieldFinished: of(func(run *v1beta1.RecoveryRun) string {
-			if run.Status.FinishedAt == nil {
+			if !run.Finished() {
 				return ""
 			}
 			return "finished"
@@ -100,7 +100,7 @@ func UnderWay() client.ListOption { return client.MatchingFields{fieldStage: "un
 func Finalizing() client.ListOption { return client.MatchingFields{fieldStage: "finalizing"} }
 
 func stage(run *v1beta1.RecoveryRun) string {
-	switch finished := run.Status.FinishedAt != nil; {
+	switch finished := run.Finished(); {
 	case !finished && run.Status.StartedAt != nil:
 		return "underWay"
 	case finished && HasWork(run):
@@ -112,5 +112,5 @@ func stage(run *v1beta1.RecoveryRun) string {
 // HasWork selects runs that still have something to do.
 func HasWork(o client.Object) bool {
 	run, ok := o.(*v1beta1.RecoveryRun)
-	return ok && (run.Status.FinishedAt == nil || len(run.Finalizers) > 0)
+	return ok && (!run.Finished() || len(run.Finalizers) > 0)
 }

@@ -17,7 +17,7 @@ func AddCommit(ctx context.Context, a *access.Access, record *v1beta1.ClusterRec
 	if run.Status.Pinned == nil || record.Holder == nil || record.Holder.UID != run.UID {
 		return nil
 	}
-	if run.Spec.Operation == v1beta1.OperationDrill {
+	if run.IsDrill() {
 		plan, err := a.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 		if err != nil || plan == nil || plan.Temporary() {
 			return err

@@ -24,7 +24,7 @@ func NotRecovered(run *v1beta1.RecoveryRun) (note string, fault *recovery.Fault)
 	switch {
 	case run.Status.RecoveredAt != nil:
 		return "", nil
-	case run.Status.FinishedAt == nil:
+	case !run.Finished():
 		return "", recovery.Faultf(v1beta1.ReasonRunInProgress,
 			"run %s is changing the cluster; try again when it has ended (refloat run watch %s)", run.Name, run.Name)
 	}

@@ -51,7 +51,7 @@ func (l *Locks) state(ctx context.Context, run *v1beta1.RecoveryRun, holder *v1b
 	if err != nil {
 		return recovery.Lock{}, err
 	}
-	if other == nil || other.Status.FinishedAt != nil {
+	if other == nil || other.Finished() {
 		return recovery.Lock{State: recovery.LockFree}, nil
 	}
 	return recovery.Lock{State: recovery.LockTaken, Holder: other.Name}, nil
@@ -89,7 +89,7 @@ func (l *Locks) Take(ctx context.Context, o recovery.Observation) error {
 // runs, which otherwise happens when the run ends.
 func (l *Locks) Release(ctx context.Context, o recovery.Observation) error {
 	waiting := &v1beta1.RecoveryRunList{}
-	if o.Run.Status.FinishedAt == nil {
+	if !o.Run.Finished() {
 		if err := l.Client.List(ctx, waiting, client.InNamespace(o.Run.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 			return fmt.Errorf("list the runs that wait for the lock of run %s: %w", o.Run.Name, err)
 		}
@@ -99,7 +99,7 @@ func (l *Locks) Release(ctx context.Context, o recovery.Observation) error {
 			if record.Holder == nil || record.Holder.UID != o.Run.UID {
 				return nil
 			}
-			if o.Run.Spec.Operation == v1beta1.OperationDrill && o.Run.Status.FinishedAt == nil { // it only keeps or deletes its copy
+			if o.Run.IsDrill() && !o.Run.Finished() { // it only keeps or deletes its copy
 				if err := AddCommit(ctx, l.Access, record, o.Run, o.Now); err != nil {
 					return err
 				}

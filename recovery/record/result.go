@@ -33,10 +33,10 @@ func AddResult(record *v1beta1.ClusterRecordSpec, cluster string, run *v1beta1.R
 		}
 	}
 	target := run.Status.Target
-	if cluster != recovery.IncomingSide(run).Cluster || target == nil || target.UID == "" {
+	if cluster != recovery.IncomingSide(run).Cluster || !target.HasCluster() {
 		return
 	}
-	if run.Spec.Operation != v1beta1.OperationDrill {
+	if !run.IsDrill() {
 		if holds {
 			addTarget(record, run)
 		}
@@ -86,10 +86,10 @@ func addLeftovers(record *v1beta1.ClusterRecordSpec, left []v1beta1.RecordedLeft
 
 func addPrevious(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
 	previous, target := run.Status.Previous, run.Status.Target
-	if previous == nil || previous.UID == "" {
+	if !previous.HasCluster() {
 		return
 	}
-	replaced := target != nil && target.UID != "" && target.UID == record.Incarnation.UID
+	replaced := target.HasCluster() && target.UID == record.Incarnation.UID
 	if !replaced { // a repetition must keep what is known of the new cluster
 		addIncarnation(record, previous)
 	}

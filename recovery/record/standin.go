@@ -37,5 +37,5 @@ func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, p
 
 // takesDown reports whether a run deletes a cluster for good or on a schedule.
 func takesDown(run *v1beta1.RecoveryRun) bool {
-	return run.Spec.Operation == v1beta1.OperationTeardown || run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Schedule != nil
+	return run.IsTeardown() || run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Schedule != nil
 }

@@ -65,7 +65,7 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) error {
 
 // markActive sets the mark on a Cluster, if it still exists.
 func (r *Records) markActive(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1beta1.Incarnation, epoch int64, serves bool) error {
-	if inc == nil || inc.UID == "" {
+	if !inc.HasCluster() {
 		return nil
 	}
 	clusters, err := r.ClustersOf(ctx, recovery.ScopeOf(run), inc.Name)

@@ -72,7 +72,7 @@ func DeletionUnconfirmed(run *v1beta1.RecoveryRun) bool {
 	if f == nil || f.Phase != v1beta1.PhaseTeardown && f.Phase != v1beta1.PhaseFence {
 		return false
 	}
-	ending := recovery.Current(run) == nil && run.Status.FinishedAt == nil
+	ending := recovery.Current(run) == nil && !run.Finished()
 	return ending && recovery.LeftStopped(run) && run.Status.Deletion.RequestedAt != nil
 }
 
@@ -87,7 +87,7 @@ func LivesOn(o recovery.Observation) bool {
 // DrainMandate returns what a drain may delete outside of the cluster. Data needs a waiver in the plan.
 func DrainMandate(run *v1beta1.RecoveryRun, now time.Time) drain.Mandate {
 	rules := LossRules(recovery.OutgoingPlan(run), now)
-	return drain.Mandate{Drill: run.Spec.Operation == v1beta1.OperationDrill, MayLose: rules.WaivesData}
+	return drain.Mandate{Drill: run.IsDrill(), MayLose: rules.WaivesData}
 }
 
 // KeptOutside returns the external resources of a survey that can outlive their objects: those that are kept on

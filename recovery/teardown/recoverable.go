@@ -43,7 +43,7 @@ func (d AtStake) Protected(run *v1beta1.RecoveryRun) bool {
 	intent := recovery.IntentOf(run)
 	inc := d.Incarnation
 	switch {
-	case inc == nil || inc.UID == "" || !intent.Deletes():
+	case !inc.HasCluster() || !intent.Deletes():
 		return false
 	case d.Loss.Preview == nil && d.Loss.Unreadable == "": // it never became a cluster
 		return false
@@ -53,7 +53,7 @@ func (d AtStake) Protected(run *v1beta1.RecoveryRun) bool {
 		return false
 	case run.Spec.Schedule != nil || run.Spec.Proposal != nil:
 		return true
-	case run.Spec.Operation == v1beta1.OperationTeardown:
+	case run.IsTeardown():
 		return true
 	}
 	return inc.KubeSystemUID != "" || !d.Loss.Silent && intent.Graceful()

@@ -33,7 +33,7 @@ func (p *planPass) observe(ctx context.Context, entry *v1beta1.ScheduleRecord, a
 	p.seen = p.recall(entry, at, now)
 	p.seen.Unlocated = p.Elsewhere != nil
 	for i := range runs {
-		if runs[i].Status.FinishedAt == nil {
+		if !runs[i].Finished() {
 			p.observeUnfinished(&runs[i])
 		}
 	}

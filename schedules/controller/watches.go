@@ -38,7 +38,7 @@ func recoverableAt(o client.Object) string {
 var runMoved = predicate.Funcs{
 	UpdateFunc: ctrlopts.Updates(func(before, after *v1beta1.RecoveryRun) bool {
 		started := (before.Status.StartedAt == nil) != (after.Status.StartedAt == nil)
-		finished := (before.Status.FinishedAt == nil) != (after.Status.FinishedAt == nil)
+		finished := (!before.Finished()) != (!after.Finished())
 		return started || finished
 	}),
 	// Ignore runs that a schedule created.
@@ -49,7 +49,7 @@ var runMoved = predicate.Funcs{
 	// The end of a finished run was already reported. It leaves the cache when it gets LabelPast.
 	DeleteFunc: func(e event.DeleteEvent) bool {
 		run, ok := e.Object.(*v1beta1.RecoveryRun)
-		return ok && run.Status.FinishedAt == nil
+		return ok && !run.Finished()
 	},
 }
 

@@ -333,7 +333,8 @@ spec:
                         type: string
                       planDigest:
                         description: PlanDigest identifies the spec of the plan that
-                          the run used, apart from its teardown rules.
+                          the run used, apart from its teardown rules and its Git
+                          reference.
                         type: string
                       point:
                         description: Point is the recovery point that the cluster

@@ -109,7 +109,7 @@ var ends = predicate.Funcs{
 	CreateFunc: func(event.CreateEvent) bool { return false },
 	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
 	UpdateFunc: ctrlopts.Updates(func(was, is *v1beta1.RecoveryRun) bool {
-		return was.Status.FinishedAt == nil && is.Status.FinishedAt != nil
+		return !was.Finished() && is.Finished()
 	}),
 }
 
@@ -216,7 +216,7 @@ func (r *Reconciler) working(ctx context.Context, plan *v1beta1.RecoveryPlan) (b
 		}
 		for i := range all.Items {
 			run := &all.Items[i]
-			if !failover.Involves(run, plan.Name) || run.Status.FinishedAt != nil || recovery.CleansUpLate(run) {
+			if !failover.Involves(run, plan.Name) || run.Finished() || recovery.CleansUpLate(run) {
 				continue
 			}
 			if recovery.PhaseOf(run) != v1beta1.PhaseApproval {

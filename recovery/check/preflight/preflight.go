@@ -81,7 +81,7 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 	}
 	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		p := run.Status.Pinned
-		pinRendering(p, f, run.Spec.Operation == v1beta1.OperationDrill)
+		pinRendering(p, f, run.IsDrill())
 		p.FrozenSecret = frozen
 		p.OldCAFingerprint = f.OldCAFingerprint
 		p.OtherServers, p.Suspension = f.Located.Status.Pinned.OtherServers, f.Located.Status.Pinned.Suspension
@@ -100,7 +100,7 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 			run.Status.Failover.FromManagementUID = f.Located.Status.Failover.FromManagementUID
 			run.Status.Failover.FromAlive = f.Located.Status.Failover.FromAlive
 		}
-		if f.Target == nil && run.Spec.Operation != v1beta1.OperationTeardown {
+		if f.Target == nil && !run.IsTeardown() {
 			run.Status.Target = &v1beta1.Incarnation{Name: f.Manifests.Cluster.Name}
 		}
 		consent.RecordDemand(run, o.Demand)
@@ -144,7 +144,7 @@ func (j *Jobs) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	side, f := recovery.IncomingSide(run), run.Status.Failover
 	_, err := j.Points.PinID(ctx, side.Key(), side.Spec, func(record *v1beta1.ClusterRecordSpec) {
 		switch {
-		case run.Spec.Operation == v1beta1.OperationDrill:
+		case run.IsDrill():
 		case f == nil:
 			record.SetPlan(side.Plan)
 		case f.PrimaryCluster != side.Cluster && !slices.Contains(record.Primaries, f.PrimaryCluster):
@@ -239,7 +239,7 @@ func (j *Jobs) recordRender(ctx context.Context, o recovery.Observation) error {
 	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		recovery.SetCondition(run, now, v1beta1.ConditionRenderChanged, metav1.ConditionTrue, v1beta1.ReasonRenderChanged, message)
 		p := run.Status.Pinned
-		if !rendering.ClusterCreated(run) {
+		if !run.Status.Target.HasCluster() {
 			p.ClusterDigest = rendered.ClusterDigest
 		}
 		p.RenderDigest, p.RebuildDigest, p.FrozenSecret = rendered.Digest, rendered.RebuildDigest, frozen

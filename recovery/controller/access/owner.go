@@ -24,7 +24,7 @@ func (a *Access) OwnsRun(ctx context.Context, o recovery.Observation) error {
 	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(o.Run), run); err != nil {
 		return fmt.Errorf("read run %s before a cluster is changed: %w", o.Run.Name, err)
 	}
-	if run.UID != o.Run.UID || run.Status.Epoch != o.Claimed || run.Status.FinishedAt != nil ||
+	if run.UID != o.Run.UID || run.Status.Epoch != o.Claimed || run.Finished() ||
 		(run.Status.Failure == nil) != (o.Run.Status.Failure == nil) {
 		return &capi.DeposedError{Object: "run " + run.Name, Mine: o.Claimed, Found: run.Status.Epoch}
 	}

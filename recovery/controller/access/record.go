@@ -55,7 +55,7 @@ func Records(reader client.Reader) capi.Records {
 // CreatorOf returns the run that created a cluster with this kube-system UID, other than the target of run; empty if
 // none is known.
 func (a *Access) CreatorOf(ctx context.Context, run *v1beta1.RecoveryRun, system types.UID) (string, error) {
-	working := func(other *v1beta1.RecoveryRun) bool { return other.UID != run.UID && other.Status.FinishedAt == nil }
+	working := func(other *v1beta1.RecoveryRun) bool { return other.UID != run.UID && !other.Finished() }
 	others, err := a.RunsThat(ctx, run.Namespace, working, queue.ThatFound(system))
 	if err != nil {
 		return "", err

@@ -21,7 +21,7 @@ const expireAtOnce = 50
 
 // expired returns the old runs to delete.
 func (s *Store) expired(ctx context.Context, plan *v1beta1.RecoveryPlan) []*v1beta1.RecoveryRun {
-	finished := func(run *v1beta1.RecoveryRun) bool { return run.Status.FinishedAt != nil }
+	finished := func(run *v1beta1.RecoveryRun) bool { return run.Finished() }
 	all, err := s.RunsThat(ctx, plan.Namespace, finished, queue.OfPlan(plan.Name))
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list old runs; none is deleted")

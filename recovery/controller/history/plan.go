@@ -18,7 +18,7 @@ import (
 
 // Informed reports whether the plan's status has the result of this run, or of a later one.
 func Informed(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan) bool {
-	if run.Status.FinishedAt == nil || plan == nil || run.Status.Pinned == nil || plan.UID != run.Status.Pinned.PlanUID {
+	if !run.Finished() || plan == nil || run.Status.Pinned == nil || plan.UID != run.Status.Pinned.PlanUID {
 		return true
 	}
 	has := func(last *v1beta1.LastRun) bool {

@@ -29,7 +29,7 @@ func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
 	if o.Run.Spec.Drill.Rehearses != nil && o.Sides.From != nil {
 		own = append(own, o.Sides.From)
 	}
-	down := o.Run.Spec.Operation == v1beta1.OperationTeardown
+	down := o.Run.IsTeardown()
 	if o.Plan == nil || !down && !slices.ContainsFunc(own, func(p *v1beta1.RecoveryPlan) bool { return len(p.Spec.After) > 0 }) {
 		return nil
 	}
@@ -108,7 +108,7 @@ func (r *Observer) other(
 		return recovery.OtherPlan{Name: name, Missing: true}
 	}
 	other := recovery.OtherPlan{Name: name}
-	if waiting.Spec.Operation != v1beta1.OperationTeardown {
+	if !waiting.IsTeardown() {
 		plan = cmp.Or(named(serving(plan, runs)), plan)
 	}
 	for i := range runs {

@@ -78,7 +78,7 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 	}
 	o.Claimed, o.Untended = r.Claims.Of(o.Run.UID), r.Claims.Untended(o.Run, o.Now)
 	o.Jobs = r.Work.Jobs(o.Run, r.Jobs...)
-	if current := recovery.Current(o.Run); current != nil && o.Run.Status.StartedAt != nil && o.Run.Status.FinishedAt == nil {
+	if current := recovery.Current(o.Run); current != nil && o.Run.Status.StartedAt != nil && !o.Run.Finished() {
 		err := r.underWay(ctx, &o, current.Name)
 		return o, err
 	}
@@ -86,7 +86,7 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 	if err != nil {
 		return o, err
 	}
-	if o.Run.Status.FinishedAt != nil {
+	if o.Run.Finished() {
 		o.ResultAwaited, err = r.resultAwaited(ctx, o)
 		return o, err
 	}
@@ -179,7 +179,7 @@ func (r *Observer) marked(ctx context.Context, run *v1beta1.RecoveryRun, phase v
 // drillsForAnother reports whether a run drills a plan that is temporary, gone, or a second plan for its cluster.
 // Its recovery point would become the one that the real cluster falls back to.
 func (r *Observer) drillsForAnother(ctx context.Context, run *v1beta1.RecoveryRun) (bool, error) {
-	if run.Spec.Operation != v1beta1.OperationDrill || !recovery.NeedsPoint(run) {
+	if !run.IsDrill() || !recovery.NeedsPoint(run) {
 		return false, nil
 	}
 	plan, err := r.Plan(ctx, run)
@@ -232,7 +232,7 @@ func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err err
 
 // planAndLocks reads the plan and the locks of the run.
 func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (err error) {
-	started, finished := o.Run.Status.StartedAt != nil, o.Run.Status.FinishedAt != nil
+	started, finished := o.Run.Status.StartedAt != nil, o.Run.Finished()
 	if !started || finished {
 		if o.Plan, err = r.Plan(ctx, o.Run); err != nil {
 			return err
@@ -262,7 +262,7 @@ func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (e
 // MoreUrgent returns the run that a drill has to yield to. It reads the cache, because a watch
 // reports new runs. A shard does not have those, so the coordinator tells it.
 func (r *Observer) MoreUrgent(ctx context.Context, run *v1beta1.RecoveryRun) (string, error) {
-	if run.Spec.Operation != v1beta1.OperationDrill || run.Status.StartedAt == nil {
+	if !run.IsDrill() || run.Status.StartedAt == nil {
 		return "", nil
 	}
 	if r.Role.IsShard() {

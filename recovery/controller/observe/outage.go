@@ -117,7 +117,7 @@ func (r *Observer) outage(ctx context.Context, o *recovery.Observation, phase v1
 // It asks again because this process may have been frozen since the last check.
 func (r *Observer) answers(ctx context.Context, run *v1beta1.RecoveryRun) string {
 	previous := run.Status.Previous
-	if previous == nil || previous.UID == "" {
+	if !previous.HasCluster() {
 		return ""
 	}
 	clusters, obs, err := r.Observe(ctx, recovery.ScopeOf(run), previous.Name)

@@ -192,12 +192,7 @@ func (m *Result) Differs(run *v1beta1.RecoveryRun) bool {
 	if p == nil || p.RenderDigest == "" {
 		return false
 	}
-	return m.Rendered.Digest != p.RenderDigest || !ClusterCreated(run) && m.Rendered.ClusterDigest != p.ClusterDigest
-}
-
-// ClusterCreated reports whether the run has created its Cluster.
-func ClusterCreated(run *v1beta1.RecoveryRun) bool {
-	return run.Status.Target != nil && run.Status.Target.UID != ""
+	return m.Rendered.Digest != p.RenderDigest || !run.Status.Target.HasCluster() && m.Rendered.ClusterDigest != p.ClusterDigest
 }
 
 // RenderAs renders with the pins of another run of the plan.

@@ -129,7 +129,7 @@ func (i Issuer) activeCluster(ctx context.Context, plan *v1beta1.RecoveryPlan) (
 
 // hasCopy reports whether a run is a drill of the plan that has created and identified its copy, and is not deleting it.
 func hasCopy(run *v1beta1.RecoveryRun, plan string) bool {
-	return run.Spec.Operation == v1beta1.OperationDrill && run.Spec.PlanRef.Name == plan && run.Status.Pinned != nil &&
+	return run.IsDrill() && run.Spec.PlanRef.Name == plan && run.Status.Pinned != nil &&
 		run.Status.Target != nil && run.Status.Target.KubeSystemUID != "" && recovery.Entered(run, v1beta1.PhaseCleanup) == nil
 }
 

@@ -185,7 +185,7 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detect.Observation) error {
 	}
 	stopped := run.Status.Failure != nil && run.Status.Failure.Reason == v1beta1.ReasonCancelled // also if rejected or deleted
 	o.Run = &detect.Run{
-		Name: run.Name, Finished: run.Status.FinishedAt != nil, Succeeded: run.Status.FinishedAt != nil && run.Status.Failure == nil,
+		Name: run.Name, Finished: run.Finished(), Succeeded: run.Finished() && run.Status.Failure == nil,
 		Untouched: teardown.Untouched(run), Cancelled: run.Spec.Cancel != nil || stopped,
 		Unfenced: failover.MayRevive(run), AwaitsApproval: recovery.PhaseOf(run) == v1beta1.PhaseApproval,
 	}
@@ -351,7 +351,7 @@ func rollingSinceCreation(c *metav1.Condition, seen capi.Observation) bool {
 // inTheWay reports whether an unfinished run works on the policy's cluster. Drills do not count,
 // because they touch no existing cluster. The run for the current outage does not count either.
 func inTheWay(policy *v1beta1.FailoverPolicy, run *v1beta1.RecoveryRun) bool {
-	if run.Status.FinishedAt != nil || run.Spec.Operation == v1beta1.OperationDrill {
+	if run.Finished() || run.IsDrill() {
 		return false
 	}
 	outage := detect.Current(policy)

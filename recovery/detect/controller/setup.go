@@ -115,7 +115,7 @@ func plansOfRun(o client.Object) []string {
 // moved ignores the progress of runs, but passes their start, recovery, end and changed specs.
 var moved = predicate.Funcs{UpdateFunc: ctrlopts.Updates(func(before, after *v1beta1.RecoveryRun) bool {
 	return (before.Status.StartedAt == nil) != (after.Status.StartedAt == nil) ||
-		(before.Status.FinishedAt == nil) != (after.Status.FinishedAt == nil) || before.Generation != after.Generation ||
+		(!before.Finished()) != (!after.Finished()) || before.Generation != after.Generation ||
 		(recovery.RecoveredAt(before) == nil) != (recovery.RecoveredAt(after) == nil)
 })}
 

@@ -129,7 +129,7 @@ func (r *Rebuilder) recordVerification(ctx context.Context, o recovery.Observati
 	if err != nil {
 		return err
 	}
-	if c.inventory != nil && c.verification.Matches() && o.Run.Spec.Operation != v1beta1.OperationDrill {
+	if c.inventory != nil && c.verification.Matches() && !o.Run.IsDrill() {
 		if err := r.FactsOf(o.Run.Namespace, o.Run.Status.Target.Name).RecordInventory(ctx, c.inventory); err != nil {
 			return err
 		}

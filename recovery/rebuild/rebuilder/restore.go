@@ -25,12 +25,12 @@ const restoredData = "restored"
 func (r *Rebuilder) expectData(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	s, name := run.Status, run.Status.Target.Name
 	switch {
-	case run.Spec.Operation == v1beta1.OperationDrill:
+	case run.IsDrill():
 		return nil
 	case s.Pinned.Plan.Data == nil: // the user has chosen an empty cluster
 		return r.FactsOf(run.Namespace, name).ForgetData(ctx)
 	}
-	from, hadOne := recovery.OutgoingSide(run).Cluster, s.Previous != nil && s.Previous.UID != "" || s.Compromised != nil
+	from, hadOne := recovery.OutgoingSide(run).Cluster, s.Previous.HasCluster() || s.Compromised != nil
 	if s.Compromised != nil {
 		from = s.Compromised.Name
 	}
@@ -150,7 +150,7 @@ func (r *Rebuilder) restoreOptions(ctx context.Context, o recovery.Observation) 
 	run, failsOver := o.Run, recovery.FailsOver(o.Run)
 	from, to := recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster
 	memory, err := r.FactsOf(run.Namespace, from).DataMemory(ctx)
-	drill := run.Spec.Operation == v1beta1.OperationDrill
+	drill := run.IsDrill()
 	options := data.RestoreOptions{
 		Attempt: string(run.Status.Target.KubeSystemUID), Memory: ptr.Deref(memory, data.Memory{}), StoppedAt: recovery.WritesStopped(run),
 		Always:   failsOver || run.Status.Pinned.Plan.Data.Restore == v1beta1.RestoreAlways,
@@ -196,7 +196,7 @@ func dataStatus(run *v1beta1.RecoveryRun, restored *data.Record) *v1beta1.DataRe
 		return nil
 	case s.Target.Simulated:
 		return &v1beta1.DataRecord{Summary: "no data was restored, because no containers run in the cluster"}
-	case s.Data == nil && run.Spec.Operation == v1beta1.OperationDrill:
+	case s.Data == nil && run.IsDrill():
 		return &v1beta1.DataRecord{Summary: "no data was restored, because that needs the drill profile and a drillSecretRef"}
 	}
 	return run.Status.Data
@@ -206,7 +206,7 @@ func dataStatus(run *v1beta1.RecoveryRun, restored *data.Record) *v1beta1.DataRe
 // would be wrong: until then, a database may have found the archive of another cluster.
 func (r *Rebuilder) rememberStores(ctx context.Context, run *v1beta1.RecoveryRun, verified bool) error {
 	m, err := rendering.Held(r.Work, run.UID)
-	if err != nil || !verified || m.Rendered.Data == nil || run.Spec.Operation == v1beta1.OperationDrill {
+	if err != nil || !verified || m.Rendered.Data == nil || run.IsDrill() {
 		return err
 	}
 	return r.FactsOf(run.Namespace, run.Status.Target.Name).ChangeDataMemory(ctx, data.Memory{}, func(memory *data.Memory) {

@@ -29,7 +29,7 @@ func (r *Rebuilder) alignInherited(ctx context.Context, run *v1beta1.RecoveryRun
 // the end of the run, because a failover may be committed days later.
 func (r *Rebuilder) recordSuspended(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	pinned := run.Status.Pinned
-	if pinned.Suspension == nil && run.Status.Retried == nil || run.Spec.Operation == v1beta1.OperationDrill {
+	if pinned.Suspension == nil && run.Status.Retried == nil || run.IsDrill() {
 		return nil
 	}
 	if err := r.History.RememberResult(ctx, run); err != nil { // from now on, the record is about the new cluster

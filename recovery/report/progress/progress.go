@@ -62,7 +62,7 @@ func Current(run *v1beta1.RecoveryRun) string {
 
 // Outcome returns the line for the result of a finished run.
 func Outcome(run *v1beta1.RecoveryRun) string {
-	succeeded := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded)
+	succeeded := run.Condition(v1beta1.ConditionSucceeded)
 	if succeeded == nil || succeeded.Status != "True" {
 		message := "no reason was recorded"
 		if succeeded != nil {

@@ -95,7 +95,7 @@ func afterTakeover(run *v1beta1.RecoveryRun) string {
 	default:
 		left = fmt.Sprintf("Cluster %s of plan %s may or may not be fenced", from.Cluster, from.Plan)
 	}
-	if t := run.Status.Target; t != nil && t.UID != "" {
+	if t := run.Status.Target; t.HasCluster() {
 		left += fmt.Sprintf("; Cluster %s of plan %s exists but is not active", to.Cluster, to.Plan)
 	}
 	return "; " + left

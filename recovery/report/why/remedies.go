@@ -14,7 +14,7 @@ import (
 // again returns the last step of most remedies.
 func (by adviser) again(run *v1beta1.RecoveryRun) string {
 	f, target := run.Status.Failure, run.Status.Target
-	created := target != nil && target.UID != ""
+	created := target.HasCluster()
 	if f != nil && created && run.Spec.Operation == v1beta1.OperationRebuild && retryMayHelp(f) {
 		return fmt.Sprintf("then continue with this cluster: %s; or recreate it: %s",
 			by.refloat("run retry", run.Name), by.refloat("rebuild", run.Spec.PlanRef.Name))
@@ -98,7 +98,7 @@ func (by adviser) requestAgain(run *v1beta1.RecoveryRun) []string {
 	if do := by.aboutUnfinishedFailover(run); do != nil {
 		return do
 	}
-	if run.Spec.Operation == v1beta1.OperationDrill && run.Status.Target != nil && drill.Misdirected(run.Status.Failure) {
+	if run.IsDrill() && run.Status.Target != nil && drill.Misdirected(run.Status.Failure) {
 		return []string{
 			fmt.Sprintf("find out which cluster answers before you delete Cluster %s: "+
 				"its provider may delete the other cluster, too. Refloat deleted neither", run.Status.Target.Name),

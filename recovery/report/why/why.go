@@ -111,10 +111,10 @@ func when(t *metav1.MicroTime) *time.Time {
 func (by adviser) succeeded(run *v1beta1.RecoveryRun, a Answer) Answer {
 	a.State, a.Since, a.Next = Succeeded, when(run.Status.FinishedAt), Finished
 	a.Cause = "the run succeeded"
-	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded); c != nil && c.Message != "" {
+	if c := run.Condition(v1beta1.ConditionSucceeded); c != nil && c.Message != "" {
 		a.Cause += ": " + c.Message
 	}
-	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet); c != nil && c.Status == metav1.ConditionFalse {
+	if c := run.Condition(v1beta1.ConditionObjectiveMet); c != nil && c.Status == metav1.ConditionFalse {
 		a.Cause += "; the objective was missed: " + c.Message
 		what := "see where the time went: "
 		if recovery.InTime(run) {
@@ -145,7 +145,7 @@ func (by adviser) failed(run *v1beta1.RecoveryRun, a Answer) Answer {
 		a.Since = when(run.Status.FinishedAt)
 	}
 	a.Next = Finished + whatIsLeft(run)
-	if run.Status.FinishedAt == nil {
+	if !run.Finished() {
 		a.Next = "the run stores its report and finishes" + whatIsLeft(run)
 	}
 	a.Do = by.remedies(run)
@@ -157,12 +157,12 @@ func whatIsLeft(run *v1beta1.RecoveryRun) string {
 	switch {
 	case recovery.FailsOver(run):
 		return afterTakeover(run)
-	case run.Spec.Operation == v1beta1.OperationDrill && s.Target != nil && s.Target.UID != "" &&
+	case run.IsDrill() && s.Target.HasCluster() &&
 		!meta.IsStatusConditionTrue(s.Conditions, v1beta1.ConditionCleanedUp):
 		return fmt.Sprintf("; Cluster %s of the drill may still exist", s.Target.Name)
-	case run.Spec.Operation == v1beta1.OperationDrill:
+	case run.IsDrill():
 		return ""
-	case s.Target != nil && s.Target.UID != "":
+	case s.Target.HasCluster():
 		return fmt.Sprintf("; Cluster %s stays as it is, not verified", s.Target.Name)
 	case s.Previous != nil:
 		return ofPrevious(run, s.Previous)

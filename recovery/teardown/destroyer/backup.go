@@ -118,7 +118,7 @@ func (d *Destroyer) stopGitOps(ctx context.Context, o recovery.Observation, tell
 // BackupNeededAt returns when the next cluster will restore the last backup, as far as a schedule tells.
 func (d *Destroyer) BackupNeededAt(ctx context.Context, run *v1beta1.RecoveryRun) (time.Time, error) {
 	at, schedule := d.Clock.Now(), &v1beta1.RecoverySchedule{}
-	if run.Spec.Operation == v1beta1.OperationTeardown && run.Spec.Schedule != nil {
+	if run.IsTeardown() && run.Spec.Schedule != nil {
 		key := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Schedule.Name}
 		if err := d.Reader.Get(ctx, key, schedule); client.IgnoreNotFound(err) != nil {
 			return at, fmt.Errorf("read schedule %s: %w", run.Spec.Schedule.Name, err)

@@ -136,7 +136,7 @@ func cancel(ctx context.Context, env cli.Env, c client.Client, run *v1beta1.Reco
 	switch {
 	case reason == "":
 		return cli.UsageError("--reason is required")
-	case run.Status.FinishedAt != nil:
+	case run.Finished():
 		return cli.UsageError("run %s is already finished", run.Name)
 	case !decide.Cancellable(run) && !recovery.Keeping(run):
 		return cli.UsageError("run %s can no longer be cancelled. What you can do: refloat why %s", run.Name, run.Name)

@@ -28,7 +28,7 @@ func findRun(ctx context.Context, env cli.Env, c client.Reader, key client.Objec
 		return nil, err
 	}
 	ended := slices.DeleteFunc(slices.Clone(runs), func(r *v1beta1.RecoveryRun) bool {
-		return r.Status.FinishedAt == nil && !recovery.Keeping(r)
+		return !r.Finished() && !recovery.Keeping(r)
 	})
 	if finished && len(ended) > 0 {
 		runs = ended

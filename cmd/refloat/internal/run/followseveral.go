@@ -168,7 +168,7 @@ func reportSelected(ctx context.Context, env cli.Env, o *reportOptions) error {
 		switch run := newest[plans[i].Name]; {
 		case run == nil:
 			env.Say("plan %s has no run", plans[i].Name)
-		case run.Status.FinishedAt == nil:
+		case !run.Finished():
 			return cli.WithCode(cli.ExitStillRunning,
 				fmt.Errorf("run %s has not finished. Wait for it: refloat run watch %[1]s -n %s", run.Name, namespace))
 		default:

@@ -38,7 +38,7 @@ func retryRun(ctx context.Context, env cli.Env, c client.WithWatch, key client.O
 	if err != nil {
 		return err
 	}
-	if failed.Spec.Operation != v1beta1.OperationRebuild || failed.Status.FinishedAt == nil || failed.Status.Failure == nil {
+	if failed.Spec.Operation != v1beta1.OperationRebuild || !failed.Finished() || failed.Status.Failure == nil {
 		return cli.UsageError("run %s is not a failed rebuild. Details: refloat why %s", failed.Name, failed.Name)
 	}
 	plan, err := cli.FindPlan(ctx, c, key.Namespace, failed.Spec.PlanRef.Name)

@@ -47,7 +47,7 @@ func (v *runView) show(run *v1beta1.RecoveryRun) bool {
 	v.begun = max(v.begun, v.finished)
 	v.last, v.standing = progress.Current(run), progress.Standing(run)
 	switch {
-	case run.Status.FinishedAt != nil:
+	case run.Finished():
 		if !v.ended && !v.phasesOnly {
 			v.ended = true
 			for _, owner := range run.Status.GitOpsOwners {
@@ -68,7 +68,7 @@ func (v *runView) show(run *v1beta1.RecoveryRun) bool {
 		v.begun = len(phases)
 		v.line(v.last)
 	}
-	return run.Status.FinishedAt != nil
+	return run.Finished()
 }
 
 // continueWith starts again with the run that repeats the last one.
