@@ -24,7 +24,7 @@ func TestGuards(t *testing.T) {
 	s.stepWithoutDeletion(t, "only Refloat's own accounts wrote", ownAccountsWrote)
 	s.stepWithoutDeletion(t, "bad input", badInput)
 	s.step(t, "the good plan works again", func(t *testing.T, s *story) {
-		box.must(t, "rebuild", "-f", s.repo.plan(t, s.name, "", "state"), "--confirm", s.name)
+		box.must(t, "rebuild", "-f", s.repo.plan(t, s.name, "", "state"), "--confirm", s.name, "--again")
 	})
 	s.stepWithoutDeletion(t, "objects that cannot be created", newObjectsAreRehearsed)
 	s.stepWithoutDeletion(t, "a copied Cluster", copiedCluster)
