@@ -82,7 +82,7 @@ func PointNote(run *v1beta1.RecoveryRun) string {
 	return ""
 }
 
-// FellBack reports whether a run has made its cluster from a recovery point that nobody asked for.
+// FellBack reports whether a run uses a recovery point for its new cluster because it could not use the commit.
 func FellBack(run *v1beta1.RecoveryRun) bool {
 	c := run.Condition(v1beta1.ConditionFromPoint)
 	return c != nil && c.Reason == v1beta1.ReasonFellBack && !run.IsTeardown()

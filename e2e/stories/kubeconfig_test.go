@@ -210,7 +210,7 @@ func TestKubeconfig(t *testing.T) {
 	}}))
 }
 
-// forgeAccess creates a binding that looks like one of refloat kubeconfig, with a role that the plan gives to nobody.
+// forgeAccess creates a binding that looks like one of refloat kubeconfig, with a role that is not in spec.access.
 func forgeAccess(t *testing.T, name string, viewer *member) {
 	bindings := kubernetes.NewForConfigOrDie(workload(t, name)).RbacV1().ClusterRoleBindings()
 	forged, err := bindings.Create(t.Context(), &rbacv1.ClusterRoleBinding{
