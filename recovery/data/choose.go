@@ -67,7 +67,7 @@ func (p *Plan) withAbsent(pending []Backup, o RestoreOptions, found map[*source]
 	return all
 }
 
-// without returns backups without the volumes that others have under the same name.
+// without removes from each backup the volumes that others list for the same backup.
 func without(backups, others []Backup) (left []Backup) {
 	for _, b := range backups {
 		for _, done := range others {
