@@ -187,6 +187,22 @@ func TestMissingBootstrapSecret(t *testing.T) {
 			w.succeeds(w.start(fmt.Sprint("night-", day), v1beta1.OperationTeardown, nil))
 		}
 	})
+	t.Run("does not come back after an attack", func(t *testing.T) {
+		w, _ := attacked(t, withFenceHook)
+		w.deleteBootstrapSecret()
+		w.failsWith(w.start("run", v1beta1.OperationRebuild, nil), v1beta1.ReasonSecretUnusable, "Secret fleet/age")
+	})
+	t.Run("is the only kind of Secret that the next point inherits", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		w.deleteBootstrapSecret()
+		withoutSecret("git")(w.world)
+		run := w.succeeds(w.start("morning", v1beta1.OperationRebuild, lastVerified))
+		secrets, err := w.r.SecretsOfPlan(t.Context(), recovery.ScopeOf(run))
+		if err != nil || len(secrets) != 1 || secrets[0].Name != "age" {
+			t.Errorf("the next point gets %d Secrets (%v), want only age", len(secrets), err)
+		}
+	})
 	t.Run("keeps a cluster that was made from Git", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
