@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -142,9 +143,7 @@ func TestSandboxSurvives(t *testing.T) {
 		}
 	})
 	o := options(t, dir)
-	if err := Up(t.Context(), o); err != nil {
-		t.Fatal(err)
-	}
+	mustUp(t, o)
 	first := assertRunning(t, dir)
 	assertCoreServes(t, dir)
 
@@ -161,9 +160,7 @@ func TestSandboxSurvives(t *testing.T) {
 		}
 	})
 	t.Run("a second up restarts only the supervisor", func(t *testing.T) {
-		if err := Up(t.Context(), o); err != nil {
-			t.Fatal(err)
-		}
+		mustUp(t, o)
 		for name, pid := range assertRunning(t, dir) {
 			if name != Supervisor && pid != first[name] {
 				t.Errorf("%s was restarted", name)
@@ -191,9 +188,7 @@ func TestSandboxSurvives(t *testing.T) {
 			}
 			killAndWait(t, running...)
 		}
-		if err := Up(t.Context(), o); err != nil {
-			t.Fatal(err)
-		}
+		mustUp(t, o)
 		assertRunning(t, dir)
 		assertCoreServes(t, dir)
 	})
@@ -215,9 +210,7 @@ func TestSandboxSurvives(t *testing.T) {
 				t.Errorf("still running for %s: %v, %v", below, left, err)
 			}
 		}
-		if err := Up(t.Context(), o); err != nil {
-			t.Fatal(err)
-		}
+		mustUp(t, o)
 		assertRunning(t, dir)
 	})
 	t.Run("down keeps the data, purge deletes it", func(t *testing.T) {
@@ -241,6 +234,25 @@ func TestSandboxSurvives(t *testing.T) {
 		}
 	})
 }
+
+// mustUp starts a sandbox. If that fails, it shows how the parts have ended, because their logs are removed with the test.
+func mustUp(t *testing.T, o Options) {
+	t.Helper()
+	err := Up(t.Context(), o)
+	if err == nil {
+		return
+	}
+	status, _ := Inspect(o.Dir)
+	for _, c := range status.Components {
+		if log, _ := os.ReadFile(c.Log); !c.Running && len(log) > 0 {
+			t.Logf("%s does not run:\n%s", c.Name, cmp.Or(string(crash.Find(log)), process.Tail(c.Log)))
+		}
+	}
+	t.Fatal(err)
+}
+
+// crash finds the start of a Go program's last words. The end of its log only has idle goroutines.
+var crash = regexp.MustCompile(`(?m)^(panic: |fatal error: |F\d{4} )(.*\n){1,30}`)
 
 // awaitOther waits until a part runs with another process ID. It polls, because the supervisor is
 // another process.
