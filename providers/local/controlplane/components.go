@@ -165,7 +165,7 @@ func (s specs) apiServer() []string {
 	if len(s.options.AuditPolicy) > 0 {
 		args = append(args,
 			"--audit-policy-file="+auditPolicyFile, "--audit-log-path=log/audit.log",
-			"--audit-log-maxsize=100", "--audit-log-maxbackup=1", "--audit-log-mode=blocking")
+			"--audit-log-maxsize=100", "--audit-log-maxbackup=3", "--audit-log-mode=blocking")
 	}
 	return args
 }
