@@ -147,6 +147,7 @@ func TestBadBucket(t *testing.T) {
 // TestBadBackups loses a cluster whose two newest backups are useless: one has expired, and one has no volumes.
 func TestBadBackups(t *testing.T) {
 	b := start(t, velero)
+	b.changePlan("ref: {branch: main}", "ref: {branch: main}, fallback: Never") // the test reads the cluster that has failed
 	b.rebuild()
 	c := b.cluster(plan)
 	c.write(20).stop()
