@@ -119,12 +119,11 @@ func ofFallback(run *v1beta1.RecoveryRun) []Event {
 }
 
 func ofMissing(run *v1beta1.RecoveryRun) []Event {
-	missing := recovery.NotAsBefore(run)
-	if missing == "" {
+	if !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionRunsAsBefore) {
 		return nil
 	}
 	e := about(run, v1beta1.EventNotAsBefore, Once, run.Status.FinishedAt.Time, "lacks something that ran before")
-	e.Message = fmt.Sprintf("The cluster of run %s matches Git, but %s", run.Name, missing)
+	e.Message = fmt.Sprintf("The cluster of run %s matches Git, but %s", run.Name, recovery.NotAsBefore(run))
 	return one(e)
 }
 

@@ -32,7 +32,7 @@ const (
 	attemptLasts = 30 * time.Second
 	// recordTimeout limits the update of the status after an attempt.
 	recordTimeout = 10 * time.Second
-	// maxDetails is how many failed runs one attempt reads for their messages.
+	// maxDetails is how many runs one attempt reads for their messages.
 	maxDetails = 100
 )
 
@@ -182,17 +182,17 @@ func (r *Reconciler) attempt(ctx context.Context, n *v1beta1.Notifier, current, 
 	return nil
 }
 
-// addDetails adds why runs failed, because the cache drops the messages of finished runs.
+// addDetails reads the runs of events again, because the cache drops the messages of finished runs.
 func (r *Reconciler) addDetails(ctx context.Context, events []notifications.Event) {
 	reads := 0
 	for i, e := range events {
-		if e.Type != v1beta1.EventRunFailed || reads == maxDetails {
+		if e.Run == "" || reads == maxDetails {
 			continue
 		}
 		reads++
 		run := &v1beta1.RecoveryRun{}
 		if r.Reader.Get(ctx, client.ObjectKey{Namespace: e.Namespace, Name: e.Run}, run) != nil {
-			continue // the event still has the phase and the reason
+			continue // the event is sent without them
 		}
 		for _, full := range notifications.OfRun(run, r.Clock.Now()) {
 			if full.ID == e.ID {

@@ -30,6 +30,7 @@ import (
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 	"github.com/refloat-dev/refloat/notifications"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 var key = client.ObjectKey{Namespace: "fleet", Name: "team"}
@@ -105,9 +106,9 @@ func (w *world) reconcile(ctx context.Context) (ctrl.Result, error) {
 	cache := interceptor.NewClient(w.c, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
 		err := c.List(ctx, list, opts...)
 		if runs, ok := list.(*v1beta1.RecoveryRunList); ok {
-			for _, run := range runs.Items {
-				if run.Status.Failure != nil {
-					run.Status.Failure.Message = "" // as queue.Cached does
+			for _, cached := range queue.Cached() {
+				for i := range runs.Items {
+					_, _ = cached.Transform(&runs.Items[i])
 				}
 			}
 		}
@@ -159,6 +160,19 @@ func TestRestartsRepeatNothing(t *testing.T) {
 	w.ready("True Succeeded")
 	if got := w.requests()[0].Message; !strings.HasSuffix(got, "(TimedOut): the details") {
 		t.Errorf("the message is %q", got)
+	}
+}
+
+func TestEventsOfAFinishedRunHaveTheirDetails(t *testing.T) {
+	w := newWorld(t)
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "morning", UID: "morning"}}
+	run.Status.FinishedAt, run.Status.Pinned = recovery.Micro(w.clock.Now()), &v1beta1.PinnedInputs{}
+	recovery.SetCondition(run, w.clock.Now(), v1beta1.ConditionFromPoint, metav1.ConditionTrue, v1beta1.ReasonFellBack, "a bad commit")
+	recovery.SetCondition(run, w.clock.Now(), v1beta1.ConditionRunsAsBefore, metav1.ConditionFalse, v1beta1.ReasonNotMatching, "no pods")
+	w.must(w.c.Create(t.Context(), run))
+	w.after(0, 2, 0)
+	if got := fmt.Sprint(w.requests()); !strings.Contains(got, "a bad commit") || !strings.Contains(got, "no pods") {
+		t.Errorf("the receiver got %s", got)
 	}
 }
 
