@@ -4,7 +4,7 @@ package stories
 
 import (
 	"context"
-	"strings"
+	"regexp"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -42,7 +42,7 @@ func TestLastNight(t *testing.T) {
 	s.stepWithoutDeletion(t, "the check tells what stops the night", func(t *testing.T, s *story) {
 		workByDay(t, s)
 		box.run(t, "check", s.name, "--now").says(t, 0, "ConfigMap shop/debug-flags", "that stops a teardown", "example.com/disk (DaemonSet.apps shop/cache)")
-		s.tryTeardown(t).says(t, 1, "2 objects, 1 changed object would be lost")
+		s.tryTeardown(t).says(t, 1, "5 objects, 1 changed object would be lost")
 	})
 	s.step(t, "a disposable cluster goes down", func(t *testing.T, s *story) {
 		patchSpec(t, s.name, `{"teardown":{"disposable":"Objects"}}`)
@@ -58,6 +58,22 @@ func TestLastNight(t *testing.T) {
 // largestValue fills a ConfigMap to its limit of 1 MiB, and hardly shrinks when it is compressed.
 var largestValue = rand.String(1<<20 - len("x"))
 
+// experiment can only be applied in this order, and its token belongs to one cluster.
+const experiment = `items:
+- {apiVersion: v1, kind: Namespace, metadata: {name: experiment}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: robot, namespace: experiment}}
+- apiVersion: v1
+  kind: Secret
+  metadata: {name: robot, namespace: experiment, annotations: {kubernetes.io/service-account.name: robot}}
+  type: kubernetes.io/service-account-token
+`
+
+func parseList(t *testing.T, text string) []*unstructured.Unstructured {
+	var list struct{ Items []*unstructured.Unstructured }
+	check(t, yaml.Unmarshal([]byte(text), &list))
+	return list.Items
+}
+
 // workByDay creates objects and labels a node, as a developer does.
 func workByDay(t *testing.T, s *story) {
 	kube, byHand := kubernetes.NewForConfigOrDie(workload(t, s.name)), metav1.CreateOptions{FieldManager: "kubectl-create"}
@@ -67,6 +83,7 @@ func workByDay(t *testing.T, s *story) {
 	key := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "payment"}, StringData: map[string]string{"key": secretCanary}}
 	_, err = kube.CoreV1().Secrets("shop").Create(t.Context(), key, byHand)
 	check(t, err)
+	check(t, testenv.Apply(t.Context(), workload(t, s.name), parseList(t, experiment)))
 	nodes, err := kube.CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
 	check(t, err)
 	_, err = kube.CoreV1().Nodes().Patch(t.Context(), nodes.Items[0].Name, types.MergePatchType,
@@ -80,17 +97,10 @@ func workByDay(t *testing.T, s *story) {
 
 func scratchComesBack(t *testing.T, s *story) {
 	printed := box.must(t, "loss", s.name, "--snapshot", "last", "-o", "yaml").stdout
-	if strings.Contains(printed, "resourceVersion") || strings.Contains(printed, "DaemonSet") {
+	if regexp.MustCompile(`resourceVersion|DaemonSet|kind: Node|service-account.uid| token:`).MatchString(printed) {
 		t.Errorf("the output has more than a user would commit:\n%.2000s", printed)
 	}
-	var list struct{ Items []*unstructured.Unstructured }
-	check(t, yaml.Unmarshal([]byte(printed), &list))
-	var scratch []*unstructured.Unstructured
-	for _, o := range list.Items {
-		if o.GetKind() != "Node" {
-			scratch = append(scratch, o)
-		}
-	}
+	scratch := parseList(t, printed)
 	config := workload(t, s.name)
 	check(t, testenv.Apply(t.Context(), config, scratch))
 	kube := kubernetes.NewForConfigOrDie(config).CoreV1()
@@ -98,7 +108,7 @@ func scratchComesBack(t *testing.T, s *story) {
 	check(t, err)
 	key, err := kube.Secrets("shop").Get(t.Context(), "payment", metav1.GetOptions{})
 	check(t, err)
-	if len(scratch) != 2 || flags.Data["x"] != largestValue || string(key.Data["key"]) != secretCanary {
+	if len(scratch) != 5 || flags.Data["x"] != largestValue || string(key.Data["key"]) != secretCanary {
 		t.Errorf("%d objects came back, the ConfigMap with %d bytes", len(scratch), len(flags.Data["x"]))
 	}
 }

@@ -82,9 +82,9 @@ var always = ignores{
 	{path: []string{"status"}},
 }
 
-// scaled returns the objects whose replicas another object of the set controls. The value is
+// Scaled returns the objects whose replicas another object of the set controls. The value is
 // the scaler.
-func scaled(objects []manifests.Object) map[manifests.ID]manifests.ID {
+func Scaled(objects []manifests.Object) map[manifests.ID]manifests.ID {
 	out := map[manifests.ID]manifests.ID{}
 	for _, o := range objects {
 		path := kinds.Of(o.GroupKind()).ScaleTarget

@@ -222,7 +222,7 @@ func TestIgnoredFields(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := ignoredIn(tc.objects[0], scaled(tc.objects)).match(strings.Split(tc.path, "/")) != nil; got != tc.want {
+			if got := ignoredIn(tc.objects[0], Scaled(tc.objects)).match(strings.Split(tc.path, "/")) != nil; got != tc.want {
 				t.Errorf("ignored %t, want %t", got, tc.want)
 			}
 		})

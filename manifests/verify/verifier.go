@@ -32,7 +32,7 @@ func newVerifier(objects []manifests.Object, o Options, client *cluster.Client) 
 	c := newClassifier(t)
 	return &verifier{
 		target:     t,
-		comparer:   &comparer{target: t, inventory: c.inventory, scaled: scaled(objects), jq: newJQCache()},
+		comparer:   &comparer{target: t, inventory: c.inventory, scaled: Scaled(objects), jq: newJQCache()},
 		classifier: c,
 		recorder:   &recorder{target: t, report: Report{Rendered: len(objects), Thorough: o.Thorough}},
 		lane:       make(chan struct{}, dryRunsAtOnce),

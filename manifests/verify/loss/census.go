@@ -2,6 +2,7 @@ package loss
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -50,6 +51,8 @@ type sign struct {
 	what    string
 	objects []manifests.ID
 	inSpec  bool
+	// replicas is true if it is the number of replicas of a workload.
+	replicas bool
 }
 
 // counter collects the signs of a cluster.
@@ -85,6 +88,9 @@ func signsOf(id manifests.ID, m *metav1.PartialObjectMetadata, object map[string
 	switch {
 	case nested.Int(object, 0, "status", readyPods[gk.String()]) > 0:
 		signs = []sign{{what: "the pods of " + id.String(), objects: itself}}
+		if n := nested.Int(object, 0, "spec", "replicas"); n > 1 {
+			signs = append(signs, sign{what: fmt.Sprintf("%d replicas of %s", n, id), objects: itself, replicas: true})
+		}
 	case gk.String() == endpointSlice:
 		signs = endpointsOf(manifests.NewID(index.Service, id.Namespace, m.Labels[discoveryv1.LabelServiceName]), object)
 	case gk == index.Claim && nested.String(object, "status", "phase") == "Bound" && (owner == nil || owner.Kind != "Pod"):
@@ -114,8 +120,20 @@ func endpointsOf(service manifests.ID, slice map[string]any) (signs []sign) {
 // census finds the sources of the signs.
 func (j *judge) census() Census {
 	lost := j.preview.lostObjects()
-	all := Census{}
+	all, unset, stopped := Census{}, map[manifests.ID]bool{}, map[manifests.ID]bool{}
+	for _, o := range j.Manifests {
+		replicas := nested.Int(o.Object, -1, "spec", "replicas")
+		unset[o.ID()], stopped[o.ID()] = replicas < 0, replicas == 0
+	}
+	for id := range verify.Scaled(j.Manifests) {
+		delete(unset, id)
+	}
 	for _, s := range j.signs {
+		if s.replicas {
+			// If no field manager owns the replicas, kubectl scale leaves no trace, so the check for losses cannot see it.
+			all[s.what] = Running{Sources: s.objects, NotInGit: true, Declared: !unset[s.objects[0]]}
+			continue
+		}
 		if root, _ := j.rootOf(s.objects[0]); s.inSpec && root.Name == "" {
 			continue // no commit could ever explain its absence, and the pods that need it count anyway
 		}
@@ -123,7 +141,8 @@ func (j *judge) census() Census {
 		r.Declared = r.Declared || !seen
 		for _, id := range s.objects {
 			root, isSource := j.rootOf(id)
-			if isSource && !slices.Contains(r.Sources, root) {
+			startedByHand := lost[root] && stopped[root]
+			if isSource && !startedByHand && !slices.Contains(r.Sources, root) {
 				r.Sources = append(r.Sources, root)
 			}
 			r.NotInGit = r.NotInGit || lost[root]

@@ -73,6 +73,7 @@ func TestWhatRuns(t *testing.T) {
 			spec: {group: argoproj.io, scope: Namespaced, names: {kind: Rollout, plural: rollouts}, versions: [{name: v1alpha1, served: true,
 			storage: true, subresources: {status: {}}, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`)
 	t.Run("the census", func(t *testing.T) { censusOfTheCluster(t, objects) })
+	t.Run("replicas that were set by hand", func(t *testing.T) { scaledByHand(t, objects) })
 	t.Run("labels on nodes", func(t *testing.T) { labelsOnNodes(t, objects) })
 	t.Run("an aborted release", func(t *testing.T) { abortedRelease(t, objects) })
 	t.Run("an API that does not answer", func(t *testing.T) { silentAPI(t, objects) })
@@ -109,6 +110,32 @@ func censusOfTheCluster(t *testing.T, objects []manifests.Object) {
 	}
 	if got, _ := census.Missing(census, func(manifests.ID) bool { return false }); len(got) > 0 {
 		t.Errorf("the same cluster lacks %q", got)
+	}
+}
+
+// scaledByHand does what kubectl scale does. Kubernetes 1.36.3 records no field manager for that if no other one owns the
+// replicas: see findings/scale-leaves-no-field-manager.sh.
+func scaledByHand(t *testing.T, objects []manifests.Object) {
+	for resource, name := range map[string]string{"deployments": "web", "statefulsets": "db"} {
+		workloads := client(t).Resource(schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: resource}).Namespace("real")
+		options := metav1.PatchOptions{FieldManager: "kubectl"}
+		if _, err := workloads.Patch(t.Context(), name, types.MergePatchType, []byte(`{"spec":{"replicas":2}}`), options, "scale"); err != nil {
+			t.Fatal(err)
+		}
+	}
+	stoppedInGit := func(id manifests.ID) bool { return id.Name == "db" }
+	testenv.Eventually(t, "the replicas", func() error {
+		got, _ := inspected(t, objects, true).Census.Missing(nil, stoppedInGit)
+		if !slices.Contains(got, "2 replicas of Deployment.apps real/web") || !slices.Contains(got, "the pods of StatefulSet.apps real/db") {
+			return fmt.Errorf("an empty cluster would lack %q", got)
+		}
+		return nil
+	})
+	scaler := testenv.Object(object(t, `{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {namespace: real, name: web},
+		spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}`).Object)
+	got, _ := inspected(t, append(slices.Clip(objects), scaler), true).Census.Missing(nil, stoppedInGit)
+	if strings.Contains(fmt.Sprint(got), "replicas") {
+		t.Errorf("with an autoscaler, an empty cluster would lack %q", got)
 	}
 }
 

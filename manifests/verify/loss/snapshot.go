@@ -21,7 +21,8 @@ import (
 // Saved is a live object as a snapshot keeps it (design rule 22).
 type Saved struct {
 	ID manifests.ID `json:"id"`
-	// NotInGit is true if the object or one of its fields was lost with the cluster.
+	// NotInGit is true if the object or one of its fields was lost with the cluster. Nodes do not count: only a
+	// kubelet may create them.
 	NotInGit bool `json:"notInGit,omitempty"`
 	// Public is true if the object was searched for credentials, and has none. Only those that are NotInGit are searched.
 	Public bool `json:"public,omitempty"`
@@ -65,6 +66,7 @@ var assigned = map[string][]string{
 	"Deployment.apps":  {"metadata annotations deployment.kubernetes.io/revision"},
 	"Pod":              {"spec nodeName", "spec ephemeralContainers"},
 	"PersistentVolume": {"spec claimRef uid", "spec claimRef resourceVersion"},
+	"Secret":           {"metadata annotations kubernetes.io/service-account.uid", "data token", "data ca.crt"},
 	"Service":          {"spec clusterIP", "spec clusterIPs", "spec healthCheckNodePort"},
 	"PersistentVolumeClaim": {
 		"spec volumeName", "metadata annotations volume.kubernetes.io/selected-node",
@@ -81,7 +83,10 @@ var assigned = map[string][]string{
 func portable(r cluster.Resource, u *unstructured.Unstructured) map[string]any {
 	object := cluster.Desired(u, r)
 	// These values are the choice of a user.
+	noToken := u.Object["type"] != "kubernetes.io/service-account-token"
 	chosen := map[string]bool{
+		"data token":      noToken,
+		"data ca.crt":     noToken,
 		"spec clusterIP":  nested.String(u.Object, "spec", "clusterIP") == "None",
 		"spec volumeName": u.GetAnnotations()["pv.kubernetes.io/bound-by-controller"] == "",
 	}
@@ -117,7 +122,7 @@ func (s *saver) finish(p *Preview, confidential *redact.Texts) (all []Saved, err
 	}
 	lost := p.lostObjects()
 	for _, id := range slices.SortedFunc(maps.Keys(s.contents), manifests.ID.Compare) {
-		saved := Saved{ID: id, NotInGit: lost[id], Content: s.contents[id]}
+		saved := Saved{ID: id, NotInGit: lost[id] && id.Kind != "Node", Content: s.contents[id]}
 		var object map[string]any
 		if saved.NotInGit && !saved.IsSecret() && json.Unmarshal(saved.Content, &object) == nil {
 			saved.Public = !confidential.Within(object) && !redact.FieldsOf(object).HasCredential(object)

@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"encoding/json"
+	"slices"
 
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -10,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -51,6 +53,7 @@ func (o *snapshotOptions) show(ctx context.Context, env cli.Env, name string, ou
 		env.Say("warning: %d more may have credentials; to print them, you need the right to read the Secrets of namespace %s",
 			s.Hidden, plan.Namespace)
 	}
+	slices.SortStableFunc(s.Objects, func(a, b loss.Saved) int { return applyOrder[a.ID.Kind] - applyOrder[b.ID.Kind] })
 	items := []json.RawMessage{}
 	for _, object := range s.Objects {
 		items = append(items, object.Content)
@@ -95,3 +98,6 @@ func printSnapshots(env cli.Env, snapshots []v1beta1.RecoveryPoint, output cli.F
 	}
 	return cli.WriteTable(env.Out, rows)
 }
+
+// applyOrder moves to the front what the API server demands before other objects. kubectl applies a list in its order.
+var applyOrder = map[string]int{"Namespace": -2, "CustomResourceDefinition": -1, "PriorityClass": -1, "ServiceAccount": -1}
