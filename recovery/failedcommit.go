@@ -31,18 +31,30 @@ func RecordFailedCommit(record *v1beta1.ClusterRecordSpec, run *v1beta1.Recovery
 	}
 }
 
-// addFailure returns the entry after a failure. After a repetition, it still names the commit that failed first.
+// addFailure returns the entry after a failure. After a run from a point, it still names the commit that failed first.
 func addFailure(known, failed *v1beta1.FailedCommit, run *v1beta1.RecoveryRun) *v1beta1.FailedCommit {
-	if known == nil || !Repeats(run) {
+	if known == nil || run.Status.Pinned.Point == "" {
 		return failed
 	}
 	// The result of a run can be recorded twice.
 	recorded := failed.ClusterUID != "" && failed.ClusterUID == known.ClusterUID
-	if !recorded && len(known.Tried) < v1beta1.MaxTried {
-		known.Tried = append(known.Tried, failed.Tried...)
+	if tried := TriedBefore(run, known.Tried); !recorded && len(tried) < v1beta1.MaxTried {
+		known.Tried = append(tried, failed.Tried...)
 	}
 	known.ClusterUID, known.FinishedAt = failed.ClusterUID, failed.FinishedAt
 	return known
+}
+
+// TriedBefore returns the part of FailedCommit.Tried that still counts if a run fails. Each rebuild has its own tries, but
+// one that starts with a point keeps the failure of the commit.
+func TriedBefore(run *v1beta1.RecoveryRun, tried []string) []string {
+	switch {
+	case run.Status.Pinned.Point == "":
+		return nil
+	case Repeats(run):
+		return tried
+	}
+	return tried[:min(len(tried), 1)]
 }
 
 // FailedCommitOf returns the commit that a run could not bring up; nil if it proves nothing about

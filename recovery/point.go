@@ -33,6 +33,11 @@ func namesCommit(run *v1beta1.RecoveryRun) bool {
 // Repeats reports whether the controller started a run in place of one whose commit did not come up.
 func Repeats(run *v1beta1.RecoveryRun) bool { return run.Spec.Skipped != nil }
 
+// Continues reports whether a run works on the cluster of a failed one. The repetition of a rebuild replaces that cluster.
+func Continues(run *v1beta1.RecoveryRun) bool {
+	return run.Status.Retried != nil && (FailsOver(run) || !Repeats(run))
+}
+
 // Repetition returns the order that uses a recovery point in the place of a failed run. A rebuild replaces only the Cluster
 // which that run has left.
 func Repetition(failed *v1beta1.RecoveryRun) v1beta1.RecoveryRunSpec {

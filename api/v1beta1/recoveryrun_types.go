@@ -365,7 +365,7 @@ type RecoveryRunStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=48
 	Calls []CallRecord `json:"calls,omitempty"`
-	// Retried is the failed run that this run continues.
+	// Retried is the failed run that this run continues, or repeats from a recovery point.
 	//
 	// +optional
 	Retried *RetriedRun `json:"retried,omitempty"`

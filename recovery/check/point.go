@@ -8,12 +8,14 @@ import (
 	"time"
 
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
@@ -34,7 +36,11 @@ func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*S
 		return c.checkPoint(ctx, run, q, nil)
 	}
 	if skipped := run.Spec.Skipped; skipped != nil {
-		return c.checkRepetition(ctx, run, skipped)
+		s, err := c.checkRepetition(ctx, run, skipped)
+		if err == nil {
+			err = s.findRepeated(ctx)
+		}
+		return s, err
 	}
 	s := c.subject(run)
 	err := s.untilBlocked(ctx, occasionOf(run))
@@ -135,6 +141,19 @@ func (c *Checker) checkRepetition(ctx context.Context, run *v1beta1.RecoveryRun,
 		err = onlyFailedCluster(ctx, s)
 	}
 	return s, err
+}
+
+// findRepeated finds the run that a repetition replaces, because users have waited since that one started.
+func (s *Subject) findRepeated(ctx context.Context) error {
+	runs := &v1beta1.RecoveryRunList{}
+	err := s.Reader.List(ctx, runs, client.InNamespace(s.run.Namespace), queue.OfPlan(s.run.Spec.PlanRef.Name), queue.Present())
+	var last time.Time
+	for _, run := range runs.Items {
+		if run.Status.FallbackCause != "" && !run.Status.FinishedAt.Time.Before(last) {
+			last, s.Retried = run.Status.FinishedAt.Time, queue.Retried(&run)
+		}
+	}
+	return err
 }
 
 // onlyOpenFailover keeps a repetition from starting a new failover after a user has completed or undone the failed one.
@@ -287,9 +306,8 @@ func (s *Subject) fallbackFrom(ctx context.Context) v1beta1.Phase {
 		return ""
 	}
 	entries, q := s.points(ctx)
-	if !recovery.Repeats(run) {
-		q.Tried = nil
-	} else if recovery.FailsOver(run) || len(q.Tried)+1 >= v1beta1.MaxTried {
+	q.Tried = recovery.TriedBefore(run, q.Tried)
+	if recovery.Repeats(run) && recovery.FailsOver(run) || len(q.Tried)+1 >= v1beta1.MaxTried {
 		return ""
 	}
 	// next returns the point that follows if this run fails, too.

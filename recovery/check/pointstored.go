@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
@@ -94,11 +96,16 @@ func (s *Subject) ensurePoint(ctx context.Context, scope recovery.Scope, m *rend
 	return err
 }
 
-// ranLast reports whether the store has the manifests as those that the cluster ran last.
+// ranLast reports whether the store has the manifests as those that the cluster ran last, with the plan's present Secrets.
 func (s *Subject) ranLast(ctx context.Context) bool {
 	entries, _ := s.points(ctx)
 	i := slices.IndexFunc(entries, point.Entry.RanForReal)
-	return i >= 0 && entries[i].Digest == s.Manifests.Rendered.RebuildDigest
+	if i < 0 || entries[i].Digest != s.Manifests.Rendered.RebuildDigest {
+		return false
+	}
+	saved, _ := s.Renderer.Points.Setting(ctx, entries[i]) // storing a new point reports these errors
+	present, _ := s.SecretsOfPlan(ctx, s.scope())
+	return equality.Semantic.DeepEqual(saved.Secrets, present)
 }
 
 // storeWhatRuns stores a point when the cluster has followed Git to new manifests, so that it can come back as it was

@@ -113,7 +113,7 @@ type Result struct {
 	exposure    *report.Exposure
 	// OldCAFingerprint is as in PinnedInputs.
 	OldCAFingerprint string
-	// Target and Retried are set if the run continues with the cluster of a failed one.
+	// Target is set if the run continues with the cluster of a failed one. Retried is also set for a repetition.
 	Target  *v1beta1.Incarnation
 	Retried *v1beta1.RetriedRun
 	// Standby is true if Target only has to be verified again.

@@ -172,6 +172,22 @@ func TestFallbackGoesDown(t *testing.T) {
 	}
 }
 
+func TestNextMorningRemembersTheFailedCommit(t *testing.T) {
+	w := newStoring(t, nil)
+	w.verifiedAndDown()
+	bad := w.pushCrash()
+	monday := w.failsWith(w.start("monday", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonNotApplied)
+	scheduled := func(s *v1beta1.RecoveryRunSpec) { s.Schedule = monday.Spec.Schedule }
+	w.succeeds(w.start("evening", v1beta1.OperationTeardown, nil))
+	tuesday := w.failsWith(w.start("tuesday", v1beta1.OperationRebuild, scheduled), v1beta1.ReasonNotApplied)
+	w.wantCommit(tuesday, w.good)
+	if failed := w.clusterRecord("dev").FailedCommit; failed.Commit != bad || len(failed.Tried) != 2 {
+		t.Errorf("the record has %+v", failed)
+	}
+	w.engine.applyErr = nil
+	w.fallsBack(w.repetitionOf(tuesday), "")
+}
+
 func TestPolicyGoesDown(t *testing.T) {
 	w := newStoring(t, ignoresLoss)
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))

@@ -52,6 +52,7 @@ func TestMorningsThatFailed(t *testing.T) {
 	for name, days := range map[string][]officeDay{
 		"a drill hides a fault":         {{AtNight: []string{"commit what only a drill survives", "drill"}}},
 		"a bad commit and a full store": {{AtNight: []string{"fill or empty the store", "commit what cannot be applied"}}},
+		"many points with one fault":    {{ByDay: []string{"commit what only a warm cluster runs"}}},
 		"the evening's point without Git": {
 			{ByDay: []string{"commit", "create an object by hand"}, AtNight: []string{"Git fails", "rotate the key"}, ByUser: true},
 		},
@@ -68,25 +69,29 @@ type officeDay struct {
 }
 
 var dayEvents = map[string]func(*office){
-	"commit":                             func(o *office) { o.commit("") },
-	"commit what does not render":        func(o *office) { o.commit(v1beta1.PhasePreflight) },
-	"commit a cluster that cannot start": func(o *office) { o.commit(v1beta1.PhaseProvision) },
-	"commit what cannot be applied":      func(o *office) { o.commit(v1beta1.PhaseWaves) },
-	"commit what does not verify":        func(o *office) { o.commit(v1beta1.PhaseVerify) },
-	"commit what only a drill survives":  func(o *office) { o.commit(outsideDrills) },
-	"Git fails":                          func(o *office) { o.gitDown = true },
-	"Git returns":                        func(o *office) { o.gitDown = false },
-	"drill":                              func(o *office) { o.carryOut(v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationDrill}) },
-	"check":                              (*office).check,
-	"rename the plan":                    (*office).rename,
-	"rotate the key":                     (*office).rotateKey,
-	"create an object by hand":           (*office).createByHand,
-	"delete or restore the Secret":       (*office).toggleSecret,
-	"fill or empty the store":            (*office).toggleStore,
+	"commit":                               func(o *office) { o.commit("") },
+	"commit what does not render":          func(o *office) { o.commit(v1beta1.PhasePreflight) },
+	"commit a cluster that cannot start":   func(o *office) { o.commit(v1beta1.PhaseProvision) },
+	"commit what cannot be applied":        func(o *office) { o.commit(v1beta1.PhaseWaves) },
+	"commit what does not verify":          func(o *office) { o.commit(v1beta1.PhaseVerify) },
+	"commit what only a drill survives":    func(o *office) { o.commit(outsideDrills) },
+	"commit what only a warm cluster runs": (*office).commitForWarmCluster,
+	"Git fails":                            func(o *office) { o.gitDown = true },
+	"Git returns":                          func(o *office) { o.gitDown = false },
+	"drill":                                func(o *office) { o.carryOut(v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationDrill}) },
+	"check":                                (*office).check,
+	"rename the plan":                      (*office).rename,
+	"rotate the key":                       (*office).rotateKey,
+	"create an object by hand":             (*office).createByHand,
+	"delete or restore the Secret":         (*office).toggleSecret,
+	"fill or empty the store":              (*office).toggleStore,
 }
 
 // outsideDrills is where a commit fails whose fault is in what a drill turns off.
 const outsideDrills v1beta1.Phase = "Waves, except in a drill"
+
+// whenCold is where a commit fails that needs something which only the living cluster has.
+const whenCold v1beta1.Phase = "Waves, although it runs"
 
 // revision is a commit.
 type revision struct {
@@ -114,6 +119,8 @@ type office struct {
 	byHand  map[string][]string
 	// best is the last commit that a run or a check has seen working in the cluster, while the store had room.
 	best revision
+	// rebuilt is the last of them that a run has brought up.
+	rebuilt revision
 }
 
 func newOffice(tb testing.TB) *office {
@@ -198,12 +205,18 @@ func (o *office) rebuild(spec v1beta1.RecoveryRunSpec) {
 	if got != o.head() && !recovery.FellBack(run) {
 		o.t.Fatalf("the cluster has commit %d, and run %s does not say so", got.N, run.Name)
 	}
-	o.sawWorking(got)
+	if o.sawWorking(got); o.files.fault == nil {
+		o.rebuilt = got
+	}
 }
 
 func (o *office) sawWorking(commit revision) {
-	if o.files.fault == nil && commit.FailsIn == "" {
+	switch {
+	case o.files.fault != nil:
+	case commit.FailsIn == "":
 		o.best = commit
+	default: // when this one has failed, the next best is the last rebuild
+		o.best = o.rebuilt
 	}
 }
 
@@ -263,9 +276,18 @@ func (o *office) commit(failsIn v1beta1.Phase) {
 		return
 	}
 	o.history = append(o.history, revision{N: len(o.history), FailsIn: failsIn})
-	deploys := failsIn == "" || failsIn == v1beta1.PhaseProvision
+	deploys := failsIn == "" || failsIn == v1beta1.PhaseProvision || failsIn == whenCold
 	if host := o.host(); host != "" && deploys && o.clusterRecord("dev").Incarnation.Suspended == nil {
 		o.running[host] = o.head()
+	}
+}
+
+// commitForWarmCluster leaves more points with the same fault than a rebuild has tries.
+func (o *office) commitForWarmCluster() {
+	for range v1beta1.MaxTried {
+		o.clock.Step(time.Minute)
+		o.commit(whenCold)
+		o.check()
 	}
 }
 
@@ -385,7 +407,7 @@ func (o *office) Apply(
 	ctx context.Context, rendered *engine.Rendered, target engine.Target, limits engine.ApplyLimits, tell func(engine.ApplyProgress),
 ) ([]report.Object, error) {
 	commit, drill := o.revisionOf(rendered.Commit), o.run(o.current).Spec.Operation == v1beta1.OperationDrill
-	if commit.FailsIn == v1beta1.PhaseWaves || commit.FailsIn == outsideDrills && !drill {
+	if commit.FailsIn == v1beta1.PhaseWaves || commit.FailsIn == whenCold || commit.FailsIn == outsideDrills && !drill {
 		return nil, recovery.Faultf(v1beta1.ReasonNotApplied, "it crashes")
 	}
 	if commit.FailsIn == v1beta1.PhaseVerify { // nothing is there afterward

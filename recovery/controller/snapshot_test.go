@@ -31,7 +31,7 @@ func withScratch() *loss.Preview {
 	}
 	scratch, key := object("ConfigMap", "scratch"), object("Secret", "key")
 	scratch.NotInGit, scratch.Public, key.NotInGit = true, true, true
-	return &loss.Preview{Objects: []loss.Saved{object("ConfigMap", "one"), scratch, key}}
+	return &loss.Preview{Census: loss.Census{}, Objects: []loss.Saved{object("ConfigMap", "one"), scratch, key}}
 }
 
 // snapshot returns the names of the objects that a query selects, and how many it hides.
@@ -68,6 +68,20 @@ func TestSnapshotBeforeEachDeletion(t *testing.T) {
 				t.Errorf("after a %s, %+v selects %s, want %s", operation, q, got, want)
 			}
 		}
+	}
+}
+
+func TestLastSnapshotIsOfAClusterThatCameUp(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.engine.loss = withScratch()
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+	w.clock.Step(time.Hour)
+	w.engine.loss = &loss.Preview{Census: loss.Census{}, At: w.clock.Now()}
+	w.pushCrash()
+	w.succeeds(w.repeated(w.start("wake", v1beta1.OperationRebuild, nil)))
+	if got := w.snapshot(point.SnapshotQuery{Name: "last"}); got != "[key scratch] 0" {
+		t.Errorf("the last snapshot has %s", got)
 	}
 }
 

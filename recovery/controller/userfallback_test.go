@@ -15,6 +15,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -57,6 +58,17 @@ func TestRunOfAUserIsRepeated(t *testing.T) {
 		bad := w.pushCrash()
 		w.fallsBack(w.repeated(w.start("wake", v1beta1.OperationRebuild, nil)), bad[:12])
 	})
+	t.Run("and the recovery time counts from the first run", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		w.pushCrash()
+		next := w.repeated(w.start("wake", v1beta1.OperationRebuild, nil))
+		w.clock.Step(time.Hour)
+		run := w.fallsBack(next, "it crashes")
+		if took := recovery.RecoveryTime(run); took < time.Hour || recovery.InTime(run) || recovery.Continues(run) {
+			t.Errorf("the recovery took %s; the run follows %+v", took, run.Status.Retried)
+		}
+	})
 	t.Run("a rebuild of a dead cluster", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
@@ -75,6 +87,9 @@ func TestRunOfAUserIsRepeated(t *testing.T) {
 			})
 			if w.fallsBack(w.repeated(name), "it crashes"); !w.serves("other", 2) {
 				t.Errorf("%+v is active", w.active())
+			}
+			if first := w.run(recovery.RepeatedAs(w.run(name))).Status.Retried; first == nil || first.Name != name {
+				t.Errorf("the recovery time counts from %+v", first)
 			}
 		})
 	}
@@ -185,6 +200,21 @@ func TestMissingBootstrapSecret(t *testing.T) {
 				t.Errorf("the preflight says: %s", said)
 			}
 			w.succeeds(w.start(fmt.Sprint("night-", day), v1beta1.OperationTeardown, nil))
+		}
+	})
+	t.Run("has the value of the last evening", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+		w.clock.Step(time.Hour)
+		rotated := map[string][]byte{"age.key": []byte("rotated")}
+		w.must(w.store.Store.Update(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}, Data: rotated}))
+		w.engine.loss = &loss.Preview{Matches: true}
+		w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+		w.deleteBootstrapSecret()
+		w.engine.secrets = nil
+		w.fallsBack(w.start("morning", v1beta1.OperationRebuild, nil), "does not exist")
+		if got := string(w.engine.secrets[0].Secret.Data["age.key"]); got != "rotated" {
+			t.Errorf("the cluster got the value %q", got)
 		}
 	})
 	t.Run("does not come back after an attack", func(t *testing.T) {

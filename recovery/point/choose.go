@@ -104,7 +104,8 @@ func (q Query) sorted(entries []Entry) []Entry {
 		case e.Err != nil:
 			rung = 1
 		case q.HasFailed(e):
-			rung = len(ranks) + 1
+			// What ran before it has no better evidence, and can have the same fault. So that does not take its place.
+			rung, top = len(ranks)+1, top && !e.RanForReal()
 		case q.Newest, top && e.RanForReal():
 			rung, top = 0, false
 		}

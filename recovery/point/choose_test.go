@@ -15,7 +15,7 @@ func TestOrderOfPoints(t *testing.T) {
 		"a drill proves less":          {"b:Drilled a:Rebuilt", "", "a:Rebuilt b:Drilled"},
 		"all ranks":                    {"e:Rendered d:Ran c:Ran b:Drilled a:Rebuilt", "", "d:Ran a:Rebuilt b:Drilled c:Ran e:Rendered"},
 		"a failure":                    {"b:Ran b:Drilled a:Rendered", "b", "a:Rendered b:Ran b:Drilled"},
-		"what ran before the failure":  {"c:Ran b:Ran a:Rebuilt", "c", "b:Ran a:Rebuilt c:Ran"},
+		"what ran before the failure":  {"c:Ran b:Ran a:Rebuilt", "c", "a:Rebuilt b:Ran c:Ran"},
 		"a second try after a rebuild": {"b:Rebuilt a:Rebuilt", "b", "b:Rebuilt a:Rebuilt"},
 		"no third try":                 {"b:Rebuilt a:Rebuilt", "b b", "a:Rebuilt b:Rebuilt"},
 		"a failed cluster path":        {"x2:Ran x1:Ran a:Rebuilt", "path-x", "a:Rebuilt x2:Ran x1:Ran"},

@@ -128,7 +128,7 @@ func (p *Point) held() (objects []loss.Saved, err error) {
 	return objects, nil
 }
 
-// LastSnapshot stands for the newest snapshot in a SnapshotQuery.
+// LastSnapshot stands for the newest snapshot of a cluster that came up, in a SnapshotQuery.
 const LastSnapshot = "last"
 
 // SnapshotQuery selects objects of a snapshot.
@@ -139,6 +139,14 @@ type SnapshotQuery struct {
 	All bool `json:"all,omitempty"`
 	// OnlyPublic leaves out Secrets, and other objects that may have credentials.
 	OnlyPublic bool `json:"-"`
+}
+
+// selects reports whether a snapshot matches. A damaged one may be the last, so users must learn about it.
+func (q SnapshotQuery) selects(e Entry) bool {
+	if q.Name == LastSnapshot {
+		return e.census != "" || e.Err != nil
+	}
+	return q.Name == e.Name || q.Name == e.Run
 }
 
 // Snapshots is the answer to a SnapshotQuery.
@@ -166,7 +174,7 @@ func (k Keeper) Snapshots(ctx context.Context, plan *v1beta1.RecoveryPlan, q Sna
 		}
 		return s, err
 	}
-	i := slices.IndexFunc(entries, func(e Entry) bool { return q.Name == e.Name || q.Name == e.Run || q.Name == LastSnapshot })
+	i := slices.IndexFunc(entries, q.selects)
 	if i < 0 {
 		return s, fmt.Errorf("plan %s has no snapshot %s. To list its snapshots: refloat loss %[1]s -n %[3]s --snapshots",
 			plan.Name, text.Printable(q.Name, recovery.MaxWaiting), plan.Namespace)

@@ -20,8 +20,7 @@ func Retry(run, failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.Ret
 	if why := WhyNoRetry(failed, run.Status.Pinned.PlanUID); why != "" {
 		return no(why)
 	}
-	going, retried := inherited(failed)
-	return going, retried, nil
+	return failed.Status.Target.DeepCopy(), Retried(failed), nil
 }
 
 // WhyNoRetry returns why a run cannot be retried for a plan; empty if its record allows it.
@@ -46,8 +45,8 @@ func WhyNoRetry(failed *v1beta1.RecoveryRun, plan types.UID) string {
 	return ""
 }
 
-// inherited returns the cluster that a failed run created.
-func inherited(failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.RetriedRun) {
+// Retried returns status.retried for the run that follows a failed one.
+func Retried(failed *v1beta1.RecoveryRun) *v1beta1.RetriedRun {
 	retried := &v1beta1.RetriedRun{
 		Name:      failed.Name,
 		StartedAt: *failed.Status.StartedAt,
@@ -55,5 +54,5 @@ func inherited(failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.Retr
 	if first := failed.Status.Retried; first != nil {
 		retried.StartedAt = first.StartedAt
 	}
-	return failed.Status.Target.DeepCopy(), retried
+	return retried
 }

@@ -84,7 +84,7 @@ func (d *deviations) outcome(r *Report) {
 		d.add("Simulated", "no container ran in the simulated cluster, so the health of workloads is unknown")
 	}
 	if first := r.Retried; first != nil {
-		d.add("Retry", fmt.Sprintf("the run continued run %s, which failed; the recovery time includes both", first.Name))
+		d.add("Retry", fmt.Sprintf("the run followed run %s, which failed; the recovery time includes both", first.Name))
 	}
 }
 

@@ -1275,7 +1275,8 @@ spec:
                 format: int64
                 type: integer
               retried:
-                description: Retried is the failed run that this run continues.
+                description: Retried is the failed run that this run continues, or
+                  repeats from a recovery point.
                 properties:
                   name:
                     description: Name of the run.

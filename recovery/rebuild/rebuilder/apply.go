@@ -39,7 +39,7 @@ func (r *Rebuilder) apply(ctx context.Context, a action.Attempt) (any, error) {
 	plan := run.Status.Pinned.Plan
 	limits := engine.ApplyLimits{
 		Timeout:   recovery.WaveTimeout(plan),
-		Inherited: run.Status.Retried != nil || meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionRenderChanged),
+		Inherited: recovery.Continues(run) || meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionRenderChanged),
 	}
 	target, err := r.OwnedTarget(ctx, a.Observation)
 	if err != nil {
@@ -83,7 +83,7 @@ func (r *Rebuilder) verify(ctx context.Context, a action.Attempt) (any, error) {
 		return nil, err
 	}
 	before, _ := a.Previous.(*comparison)
-	isNew := run.Status.Retried == nil && !recovery.FailsOver(run)
+	isNew := !recovery.Continues(run) && !recovery.FailsOver(run)
 	settings, err := m.VerifySettings(ctx, r.Access, recovery.ScopeOf(run), run.Status.Target.Name, isNew)
 	if err != nil {
 		return nil, err
@@ -182,7 +182,7 @@ func (r *Rebuilder) writeBootstrapSecrets(ctx context.Context, o recovery.Observ
 		if err != nil {
 			return err
 		}
-		secrets = append(secrets, engine.KeptToWrite(saved, secrets, m.Rendered.State, o.Run.Status.Retried != nil)...)
+		secrets = append(secrets, engine.KeptToWrite(saved, secrets, m.Rendered.State, recovery.Continues(o.Run))...)
 	}
 	target, err := r.OwnedTarget(ctx, o)
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 // had, nor the fields that Suspend has set.
 func (r *Rebuilder) alignInherited(ctx context.Context, run *v1beta1.RecoveryRun, target engine.Target) error {
 	switch {
-	case run.Status.Retried == nil:
+	case !recovery.Continues(run):
 		return nil
 	case run.Status.Pinned.Suspension != nil:
 		return r.Engine.Suspend(ctx, target)
@@ -29,7 +29,7 @@ func (r *Rebuilder) alignInherited(ctx context.Context, run *v1beta1.RecoveryRun
 // the end of the run, because a failover may be committed days later.
 func (r *Rebuilder) recordSuspended(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	pinned := run.Status.Pinned
-	if pinned.Suspension == nil && run.Status.Retried == nil || run.IsDrill() {
+	if pinned.Suspension == nil && !recovery.Continues(run) || run.IsDrill() {
 		return nil
 	}
 	if err := r.History.RememberResult(ctx, run); err != nil { // from now on, the record is about the new cluster
