@@ -123,7 +123,7 @@ func ofMissing(run *v1beta1.RecoveryRun) []Event {
 		return nil
 	}
 	e := about(run, v1beta1.EventNotAsBefore, Once, run.Status.FinishedAt.Time, "lacks something that ran before")
-	e.Message = fmt.Sprintf("The cluster of run %s matches Git, but %s", run.Name, recovery.NotAsBefore(run))
+	e.Message = fmt.Sprintf("The cluster of run %s matches Git, but %s", run.Name, cmp.Or(recovery.NotAsBefore(run), "lacks something"))
 	return one(e)
 }
 

@@ -28,17 +28,23 @@ func RecordFailedCommit(record *v1beta1.ClusterRecordSpec, run *v1beta1.Recovery
 	cameUp := s.Target != nil && known.ClusterUID == s.Target.UID && !FailsOver(run)
 	if cameUp || known.IsAbout(s.Pinned) {
 		record.FailedCommit = nil
+	} else if s.Pinned.Point == "" && !run.IsDrill() { // Git works again, so nothing has just failed
+		known.Tried = nil
 	}
 }
 
-// addFailure returns the entry after a failure. After a run from a point, it still names the commit that failed first.
+// addFailure returns the entry after a failure. After a fallback, it still names the commit that failed first.
 func addFailure(known, failed *v1beta1.FailedCommit, run *v1beta1.RecoveryRun) *v1beta1.FailedCommit {
-	if known == nil || run.Status.Pinned.Point == "" {
+	if known == nil {
+		return failed
+	}
+	tried := TriedBefore(run, known.Tried)
+	if len(tried) == 0 {
 		return failed
 	}
 	// The result of a run can be recorded twice.
 	recorded := failed.ClusterUID != "" && failed.ClusterUID == known.ClusterUID
-	if tried := TriedBefore(run, known.Tried); !recorded && len(tried) < v1beta1.MaxTried {
+	if !recorded && len(tried) < v1beta1.MaxTried {
 		known.Tried = append(tried, failed.Tried...)
 	}
 	known.ClusterUID, known.FinishedAt = failed.ClusterUID, failed.FinishedAt
@@ -46,10 +52,10 @@ func addFailure(known, failed *v1beta1.FailedCommit, run *v1beta1.RecoveryRun) *
 }
 
 // TriedBefore returns the part of FailedCommit.Tried that still counts if a run fails. Each rebuild has its own tries, but
-// one that starts with a point keeps the failure of the commit.
+// one that falls back at once keeps the failure of the commit.
 func TriedBefore(run *v1beta1.RecoveryRun, tried []string) []string {
 	switch {
-	case run.Status.Pinned.Point == "":
+	case run.Status.Pinned.Point == "" || !MayFallBack(run):
 		return nil
 	case Repeats(run):
 		return tried

@@ -108,8 +108,9 @@ func (s *Subject) ranLast(ctx context.Context) bool {
 	return equality.Semantic.DeepEqual(saved.Secrets, present)
 }
 
-// storeWhatRuns stores a point when the cluster has followed Git to new manifests, so that it can come back as it was
-// after an outage of both. It is only for manifests without blockers, because the point becomes the best one.
+// storeWhatRuns stores a point when the cluster has followed Git to new manifests or the plan's Secrets have changed, so that
+// it can come back as it was after an outage of both. It is only for manifests without blockers, because the point becomes
+// the best one.
 func storeWhatRuns(ctx context.Context, s *Subject) []Finding {
 	if s.Renderer.Points == nil || s.present == nil || s.scope().AfterAttack() {
 		return nil

@@ -188,6 +188,32 @@ func TestNextMorningRemembersTheFailedCommit(t *testing.T) {
 	w.fallsBack(w.repetitionOf(tuesday), "")
 }
 
+func TestOldFailureIsOver(t *testing.T) {
+	afterTheFix := func(t *testing.T) (w *storing, fix string) {
+		w = newStoring(t, nil)
+		w.verifiedAndDown()
+		w.pushCrash()
+		w.succeeds(w.repeated(w.start("monday", v1beta1.OperationRebuild, nil)))
+		fix = w.push("fix")
+		w.succeeds(w.start("tuesday", v1beta1.OperationRebuild, nil))
+		w.succeeds(w.start("evening", v1beta1.OperationTeardown, nil))
+		w.engine.applyErr = recovery.Faultf(v1beta1.ReasonNotApplied, "the registry is down")
+		return w, fix
+	}
+	for name, start := range map[string]func(*storing) string{
+		"a drill of a point": func(w *storing) string { return w.start("drill", v1beta1.OperationDrill, lastVerified) },
+		"a fallback":         (*storing).morningWithoutGit,
+	} {
+		t.Run("and does not hide that of "+name, func(t *testing.T) {
+			w, fix := afterTheFix(t)
+			w.failsWith(start(w), v1beta1.ReasonNotApplied)
+			if failed := w.clusterRecord("dev").FailedCommit; failed.Commit != fix || len(failed.Tried) != 1 {
+				t.Errorf("the record has %+v", failed)
+			}
+		})
+	}
+}
+
 func TestPolicyGoesDown(t *testing.T) {
 	w := newStoring(t, ignoresLoss)
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))

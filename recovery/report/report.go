@@ -49,7 +49,7 @@ type Report struct {
 	RenderDigest     string                 `json:"renderDigest,omitempty"`
 	Sources          []v1beta1.PinnedSource `json:"sources,omitempty"`
 	Simulated        bool                   `json:"simulated,omitempty"`
-	// Retried is the failed run whose cluster this run continued.
+	// Retried is the failed run that this run continued or repeated.
 	Retried    *v1beta1.RetriedRun `json:"retried,omitempty"`
 	StartedAt  *time.Time          `json:"startedAt,omitempty"`
 	FinishedAt *time.Time          `json:"finishedAt,omitempty"`

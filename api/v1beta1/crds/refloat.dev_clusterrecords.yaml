@@ -221,6 +221,7 @@ spec:
                     description: |-
                       Tried has a digest for the run that failed, and one for each run from a recovery point that failed in its place.
                       It is that of the Cluster API manifests if the cluster did not start, and otherwise that of all manifests.
+                      It is empty once another commit has come up.
                     items:
                       maxLength: 64
                       type: string

@@ -2,7 +2,6 @@ package loss
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"sync"
 
@@ -51,8 +50,8 @@ type sign struct {
 	what    string
 	objects []manifests.ID
 	inSpec  bool
-	// replicas is true if it is the number of replicas of a workload.
-	replicas bool
+	// replicas is only set in the sign for the replicas of a workload.
+	replicas int64
 }
 
 // counter collects the signs of a cluster.
@@ -88,8 +87,8 @@ func signsOf(id manifests.ID, m *metav1.PartialObjectMetadata, object map[string
 	switch {
 	case nested.Int(object, 0, "status", readyPods[gk.String()]) > 0:
 		signs = []sign{{what: "the pods of " + id.String(), objects: itself}}
-		if n := nested.Int(object, 0, "spec", "replicas"); n > 1 {
-			signs = append(signs, sign{what: fmt.Sprintf("%d replicas of %s", n, id), objects: itself, replicas: true})
+		if n := nested.Int(object, 0, "spec", "replicas"); n > 0 {
+			signs = append(signs, sign{what: "all but one replica of " + id.String(), objects: itself, replicas: n})
 		}
 	case gk.String() == endpointSlice:
 		signs = endpointsOf(manifests.NewID(index.Service, id.Namespace, m.Labels[discoveryv1.LabelServiceName]), object)
@@ -120,18 +119,14 @@ func endpointsOf(service manifests.ID, slice map[string]any) (signs []sign) {
 // census finds the sources of the signs.
 func (j *judge) census() Census {
 	lost := j.preview.lostObjects()
-	all, unset, stopped := Census{}, map[manifests.ID]bool{}, map[manifests.ID]bool{}
-	for _, o := range j.Manifests {
-		replicas := nested.Int(o.Object, -1, "spec", "replicas")
-		unset[o.ID()], stopped[o.ID()] = replicas < 0, replicas == 0
-	}
-	for id := range verify.Scaled(j.Manifests) {
-		delete(unset, id)
-	}
+	unset, started := j.withoutReplicas(), j.startedByHand()
+	all := Census{}
 	for _, s := range j.signs {
-		if s.replicas {
+		if s.replicas > 0 {
 			// If no field manager owns the replicas, kubectl scale leaves no trace, so the check for losses cannot see it.
-			all[s.what] = Running{Sources: s.objects, NotInGit: true, Declared: !unset[s.objects[0]]}
+			if declared := !unset[s.objects[0]]; declared || s.replicas > 1 {
+				all[s.what] = Running{Sources: s.objects, Declared: declared}
+			}
 			continue
 		}
 		if root, _ := j.rootOf(s.objects[0]); s.inSpec && root.Name == "" {
@@ -141,8 +136,7 @@ func (j *judge) census() Census {
 		r.Declared = r.Declared || !seen
 		for _, id := range s.objects {
 			root, isSource := j.rootOf(id)
-			startedByHand := lost[root] && stopped[root]
-			if isSource && !startedByHand && !slices.Contains(r.Sources, root) {
+			if isSource && !started[root] && !slices.Contains(r.Sources, root) {
 				r.Sources = append(r.Sources, root)
 			}
 			r.NotInGit = r.NotInGit || lost[root]
@@ -152,6 +146,31 @@ func (j *judge) census() Census {
 		all[s.what] = r
 	}
 	return all
+}
+
+// withoutReplicas returns the objects of the repository whose replicas neither their manifest nor an autoscaler sets.
+func (j *judge) withoutReplicas() map[manifests.ID]bool {
+	unset := map[manifests.ID]bool{}
+	for _, o := range j.Manifests {
+		unset[o.ID()] = nested.Field(o.Object, "spec", "replicas") == nil
+	}
+	for id := range verify.Scaled(j.Manifests) {
+		delete(unset, id)
+	}
+	return unset
+}
+
+// startedByHand returns the workloads that a user has scaled up from zero. That Git has them at zero explains nothing.
+func (j *judge) startedByHand() map[manifests.ID]bool {
+	started := map[manifests.ID]bool{}
+	for _, item := range j.preview.Lost {
+		for _, f := range item.Fields {
+			if f.Path == "spec.replicas" && f.InGit == "0" {
+				started[item.ID] = true
+			}
+		}
+	}
+	return started
 }
 
 // mostOwners limits a chain of owners, which can be a cycle.

@@ -126,7 +126,7 @@ func scaledByHand(t *testing.T, objects []manifests.Object) {
 	stoppedInGit := func(id manifests.ID) bool { return id.Name == "db" }
 	testenv.Eventually(t, "the replicas", func() error {
 		got, _ := inspected(t, objects, true).Census.Missing(nil, stoppedInGit)
-		if !slices.Contains(got, "2 replicas of Deployment.apps real/web") || !slices.Contains(got, "the pods of StatefulSet.apps real/db") {
+		if !slices.Contains(got, "all but one replica of Deployment.apps real/web") || !slices.Contains(got, "the pods of StatefulSet.apps real/db") {
 			return fmt.Errorf("an empty cluster would lack %q", got)
 		}
 		return nil
@@ -134,7 +134,7 @@ func scaledByHand(t *testing.T, objects []manifests.Object) {
 	scaler := testenv.Object(object(t, `{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {namespace: real, name: web},
 		spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}`).Object)
 	got, _ := inspected(t, append(slices.Clip(objects), scaler), true).Census.Missing(nil, stoppedInGit)
-	if strings.Contains(fmt.Sprint(got), "replicas") {
+	if strings.Contains(fmt.Sprint(got), "replica") {
 		t.Errorf("with an autoscaler, an empty cluster would lack %q", got)
 	}
 }
