@@ -160,6 +160,7 @@ func newMask(run *v1beta1.RecoveryRun, namespace string) mask {
 		add(regexp.QuoteMeta(run.Status.Target.Name), "DRILL")
 	}
 	add(`(file://)?[^" ]*/(repository|sources/[^" /]+)\b`, "SOURCE")
+	add(`"planDigest":"[0-9a-f]+"`, `"planDigest":"DIGEST"`) // it covers the source, and some faults need one of their own
 	add(regexp.QuoteMeta(namespace), "NAMESPACE")
 	add(`[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}`, "UID")
 	add(`\d{4}-\d\d-\d\dT[0-9:.]+Z`, "TIME")
