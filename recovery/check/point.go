@@ -185,11 +185,13 @@ func onlyFailedCluster(ctx context.Context, s *Subject) error {
 func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, current *Subject, failed error) (*Subject, error) {
 	skipped := current.unusableCommit(failed)
 	s, err := c.checkLastPoint(ctx, run, skipped)
+	storeAtFault := slices.ContainsFunc(current.Blockers, aboutPoint)
 	switch {
 	case err == nil && s.isBetterThan(current, failed):
 		return s, nil
 	case err != nil && failed != nil && s.Loss.Preview != nil && !s.Loss.Preview.Clean():
 		return s, withRemark(err, "The cluster was compared with a recovery point, because "+skipped.Message)
+	case failed != nil && storeAtFault: // the run is refused for that reason, so it does not wait for a point
 	case err != nil && failed != nil && recovery.AsFault(err) == nil:
 		// The store or the cluster may answer later, so the failure of the commit does not end the run.
 		return current, fmt.Errorf("the recovery point: %w. It is needed because %s", err, skipped.Message)
