@@ -21,8 +21,8 @@ import (
 // Saved is a live object as a snapshot keeps it (design rule 22).
 type Saved struct {
 	ID manifests.ID `json:"id"`
-	// NotInGit is true if the object or one of its fields was lost with the cluster. Nodes do not count: only a
-	// kubelet may create them.
+	// NotInGit is true if the object or one of its fields was lost with the cluster. Nodes do not count, because
+	// one that is applied has no machine.
 	NotInGit bool `json:"notInGit,omitempty"`
 	// Public is true if the object was searched for credentials, and has none. Only those that are NotInGit are searched.
 	Public bool `json:"public,omitempty"`
@@ -82,8 +82,8 @@ var assigned = map[string][]string{
 // portable returns an object in a form that can be committed, or applied to another cluster. It does not change u.
 func portable(r cluster.Resource, u *unstructured.Unstructured) map[string]any {
 	object := cluster.Desired(u, r)
-	// These values are the choice of a user.
 	noToken := u.Object["type"] != "kubernetes.io/service-account-token"
+	// These values are the choice of a user.
 	chosen := map[string]bool{
 		"data token":      noToken,
 		"data ca.crt":     noToken,
@@ -122,7 +122,7 @@ func (s *saver) finish(p *Preview, confidential *redact.Texts) (all []Saved, err
 	}
 	lost := p.lostObjects()
 	for _, id := range slices.SortedFunc(maps.Keys(s.contents), manifests.ID.Compare) {
-		saved := Saved{ID: id, NotInGit: lost[id] && id.Kind != "Node", Content: s.contents[id]}
+		saved := Saved{ID: id, NotInGit: lost[id] && id.GroupKind().String() != "Node", Content: s.contents[id]}
 		var object map[string]any
 		if saved.NotInGit && !saved.IsSecret() && json.Unmarshal(saved.Content, &object) == nil {
 			saved.Public = !confidential.Within(object) && !redact.FieldsOf(object).HasCredential(object)
