@@ -224,6 +224,23 @@ func TestRequestInReport(t *testing.T) {
 	}
 }
 
+// TestRefusedRunLosesNothing checks that only a run that deleted a cluster calls its objects lost.
+func TestRefusedRunLosesNothing(t *testing.T) {
+	for want, deleted := range map[string][]string{
+		"\nlost with the previous cluster: 2 ":          {"Cluster dev (Owned)"},
+		"\nwould be lost with the previous cluster: 2 ": nil,
+	} {
+		r := &Report{Run: "run", Loss: &loss.Preview{Total: 2}, Deleted: deleted}
+		var text bytes.Buffer
+		if err := r.WriteText(&text); err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(text.String(), want) {
+			t.Errorf("the report lacks %q:\n%s", want, &text)
+		}
+	}
+}
+
 // TestLossIsBounded stores a loss preview that is far too large.
 func TestLossIsBounded(t *testing.T) {
 	p := &loss.Preview{Total: 2000}

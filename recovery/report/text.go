@@ -209,7 +209,11 @@ func (r *Report) loss(b *bytes.Buffer) {
 		b.WriteString("\ndata loss unknown: " + r.LossUnknown + "\n")
 	}
 	if r.Loss != nil {
-		fmt.Fprintf(b, "\nlost with the previous cluster: %d objects, fields or volumes\n", r.Loss.Count())
+		lost := "lost"
+		if len(r.Deleted) == 0 {
+			lost = "would be lost"
+		}
+		fmt.Fprintf(b, "\n%s with the previous cluster: %d objects, fields or volumes\n", lost, r.Loss.Count())
 		if r.Loss.Snapshot != "" {
 			fmt.Fprintf(b, "its objects are in a snapshot: refloat loss %s -n %s --snapshot %s\n", r.Plan, r.Namespace, r.Loss.Snapshot)
 		}
