@@ -52,7 +52,15 @@ func newStore(t testing.TB, dir string) *store {
 	must(t, os.MkdirAll(dir, 0o700))
 	must(t, os.WriteFile(filepath.Join(dir, "identities.json"), []byte(identities), 0o600))
 	s.launch()
+	t.Cleanup(s.removeSockets)
 	return s
+}
+
+// removeSockets removes the socket that SeaweedFS 4.18 creates in /tmp for each gRPC port. A killed server leaves them.
+func (s *store) removeSockets() {
+	for i, server := range []string{"s3", "master", "volume", "filer"} {
+		_ = os.Remove(fmt.Sprintf("/tmp/seaweedfs-%s-grpc-%d.sock", server, s.port+2*i+1)) // it is missing if the server did not start
+	}
 }
 
 func (s *store) launch() {

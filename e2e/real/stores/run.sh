@@ -4,7 +4,16 @@ set -eu
 seaweedfs=hack/seaweedfs.sh
 work=$(mktemp -d)
 server=
-trap '[ -z "$server" ] || kill -9 "$server" 2>/dev/null || true; wait; rm -rf "$work"' EXIT
+cleanup() {
+	if [ -n "$server" ]; then
+		kill -9 "$server" 2>/dev/null || true
+		wait
+		# SeaweedFS 4.18 creates a socket in /tmp for each gRPC port, and a killed server leaves them.
+		rm -f /tmp/seaweedfs-*-grpc-$((port / 10))?.sock
+	fi
+	rm -rf "$work"
+}
+trap cleanup EXIT
 trap 'exit 1' INT TERM
 
 fail() {
