@@ -96,7 +96,8 @@ func (s *Subject) ensurePoint(ctx context.Context, scope recovery.Scope, m *rend
 	return err
 }
 
-// ranLast reports whether the store has the manifests as those that the cluster ran last, with the plan's present Secrets.
+// ranLast reports whether the store has the manifests as those that the cluster ran last, with the present plan and its
+// Secrets. Otherwise a restore would bring back old ones, such as a plan that calls the cluster disposable.
 func (s *Subject) ranLast(ctx context.Context) bool {
 	entries, _ := s.points(ctx)
 	i := slices.IndexFunc(entries, point.Entry.RanForReal)
@@ -105,11 +106,12 @@ func (s *Subject) ranLast(ctx context.Context) bool {
 	}
 	saved, _ := s.Renderer.Points.Setting(ctx, entries[i]) // storing a new point reports these errors
 	present, _ := s.SecretsOfPlan(ctx, s.scope())
-	return equality.Semantic.DeepEqual(saved.Secrets, present)
+	samePlan := equality.Semantic.DeepEqual(saved.Spec, new(s.scope().Spec))
+	return samePlan && equality.Semantic.DeepEqual(saved.Secrets, present)
 }
 
-// storeWhatRuns stores a point when the cluster has followed Git to new manifests or the plan's Secrets have changed, so that
-// it can come back as it was after an outage of both. It is only for manifests without blockers, because the point becomes
+// storeWhatRuns stores a point when the cluster has followed Git to new manifests or the plan or its Secrets have changed, so
+// that it can come back as it was after an outage of both. It is only for manifests without blockers, because the point becomes
 // the best one.
 func storeWhatRuns(ctx context.Context, s *Subject) []Finding {
 	if s.Renderer.Points == nil || s.present == nil || s.scope().AfterAttack() {

@@ -118,6 +118,28 @@ func TestMorningBringsBackWhatRan(t *testing.T) {
 	})
 }
 
+// TestPointHasThePresentPlan keeps a restore from bringing back a permission that users have withdrawn.
+func TestPointHasThePresentPlan(t *testing.T) {
+	for name, store := range map[string]func(*storing){
+		"after a check":    func(w *storing) { w.checked("plan") },
+		"after a teardown": func(w *storing) { w.succeeds(w.start("night", v1beta1.OperationTeardown, nil)) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Disposable = v1beta1.DisposableObjects })
+			w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+			w.clock.Step(time.Hour)
+			w.engine.loss = &loss.Preview{Matches: true}
+			w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Teardown.Disposable = "" })
+			store(w)
+			best, _, err := w.r.Renderer.Points.Choose(t.Context(), point.Query{ID: w.storeID("dev")})
+			w.must(err)
+			if got := best.PlanSpec().Teardown.Disposable; got != "" {
+				t.Errorf("a restore would create a plan with disposable: %s", got)
+			}
+		})
+	}
+}
+
 // TestCheckStoresNoFirstPoint protects the points of a record that was lost, which a new point would hide.
 func TestCheckStoresNoFirstPoint(t *testing.T) {
 	w := newStoring(t, nil)

@@ -1,6 +1,7 @@
 package point
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -19,7 +20,8 @@ type Setting struct {
 	// plan names.
 	Labels  map[string]string `json:"labels,omitempty"`
 	Secrets []corev1.Secret   `json:"secrets,omitempty"`
-	// Spec is the plan as its users wrote it, if the point was made from an older point; otherwise nil.
+	// Spec is the plan as its users wrote it. It is stored only if the point was made from an older point, because
+	// Point.Spec is the same otherwise. A Setting from the store always has it.
 	Spec *v1beta1.RecoveryPlanSpec `json:"spec,omitempty"`
 	// Inventory lists the rendered workloads, and the Secrets that controllers create for them.
 	Inventory []manifests.ID `json:"inventory,omitempty"`
@@ -34,11 +36,13 @@ func (l *Library) Setting(ctx context.Context, e Entry) (Setting, error) {
 	return l.setting(ctx, m)
 }
 
-func (l *Library) setting(ctx context.Context, m *manifest) (s Setting, err error) {
+func (l *Library) setting(ctx context.Context, m *manifest) (Setting, error) {
+	var s Setting
 	content, err := l.blob(ctx, m.SettingBlob)
 	if err == nil && json.Unmarshal(content, &s) != nil { // the error could quote a Secret
 		err = errDamaged
 	}
+	s.Spec = cmp.Or(s.Spec, &m.Spec)
 	return s, err
 }
 
