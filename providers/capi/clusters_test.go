@@ -298,14 +298,14 @@ func TestAvailable(t *testing.T) {
 		change func(*capi.Observation)
 		why    string
 	}{
-		"available":         {func(*capi.Observation) {}, ""},
-		"missing":           {func(o *capi.Observation) { o.Exists = false }, "to be created"},
-		"paused":            {func(o *capi.Observation) { o.Paused = true }, "to be unpaused"},
-		"no condition":      {func(o *capi.Observation) { o.Conditions = nil }, "to report the status"},
-		"stale condition":   {func(o *capi.Observation) { o.Generation = 3 }, "generation 3"},
-		"not available":     {func(o *capi.Observation) { o.Conditions[0].Status = "False"; o.Conditions[0].Message = "no\nnodes" }, "no nodes"},
-		"no kubeconfig":     {func(o *capi.Observation) { o.Kubeconfig = false }, "dev-kubeconfig"},
-		"phase is no proof": {func(o *capi.Observation) { o.Phase = "Provisioned"; o.Conditions = nil }, "to report the status"},
+		"available":       {func(*capi.Observation) {}, ""},
+		"missing":         {func(o *capi.Observation) { o.Exists = false }, "to be created"},
+		"paused":          {func(o *capi.Observation) { o.Paused = true }, "to be unpaused"},
+		"no condition":    {func(o *capi.Observation) { o.Conditions = nil }, "to report the status"},
+		"stale condition": {func(o *capi.Observation) { o.Generation = 3 }, "generation 3"},
+		"not available":   {func(o *capi.Observation) { o.Conditions[0].Status = "False"; o.Conditions[0].Message = "no\nnodes" }, "no nodes"},
+		"no kubeconfig":   {func(o *capi.Observation) { o.Kubeconfig = false }, "dev-kubeconfig"},
+		"no conditions":   {func(o *capi.Observation) { o.Conditions = nil }, "to report the status"},
 		"only Refloat's gate is not met": {func(o *capi.Observation) {
 			o.Gated, o.Conditions[0].Status = true, "False"
 			for _, part := range []string{"RemoteConnectionProbe", "InfrastructureReady", "ControlPlaneAvailable", "WorkersAvailable"} {

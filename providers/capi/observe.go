@@ -53,8 +53,6 @@ type Observation struct {
 	// Active is true if the Cluster became active in a failover or failback and was not recreated
 	// since.
 	Active bool
-	// Phase is Cluster API's summary for users. Do not base decisions on it.
-	Phase string
 	// Endpoint of the API server, as host:port. It is empty until it is known.
 	Endpoint   string
 	Conditions []metav1.Condition
@@ -97,7 +95,6 @@ func (c *Clusters) Observe(ctx context.Context, namespace, name string) (Observa
 		Active:      cluster.Annotations[keys.AnnotationActive] == "true",
 		Paused: ptr.Deref(cluster.Spec.Paused, false) && (!unstarted(cluster) || cluster.DeletionTimestamp != nil) ||
 			hasKey(cluster.Annotations, clusterv1.PausedAnnotation),
-		Phase:      cluster.Status.Phase,
 		Conditions: cluster.Status.Conditions,
 		Initialized: ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false) &&
 			ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false),

@@ -37,7 +37,6 @@ type Entry struct {
 	Summary string
 	// Start is inclusive, End is exclusive.
 	Start, End time.Time
-	AllDay     bool
 }
 
 // Covering returns the entry that covers a moment. If there are several, it returns the one that

@@ -23,7 +23,7 @@ func (e *event) between(from, until time.Time, zone *time.Location) ([]Entry, er
 			return
 		}
 		seen[start.Unix()] = true
-		entries = append(entries, Entry{Summary: e.summary, Start: start.In(zone), End: end.In(zone), AllDay: e.start.date})
+		entries = append(entries, Entry{Summary: e.summary, Start: start.In(zone), End: end.In(zone)})
 	}
 	add(e.start)
 	for _, s := range e.extra {
