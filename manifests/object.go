@@ -183,11 +183,6 @@ const UserAccountPrefix = "refloat-user-"
 // HubAccountPrefix starts the name of the ServiceAccount of a hub, and of its binding.
 const HubAccountPrefix = "refloat-hub-"
 
-// DefinedKind returns the kind that a CustomResourceDefinition defines.
-func DefinedKind(crd map[string]any) schema.GroupKind {
-	return schema.GroupKind{Group: nested.String(crd, "spec", "group"), Kind: nested.String(crd, "spec", "names", "kind")}
-}
-
 // IDSet returns the IDs of objects as a set.
 func IDSet(objects []Object) map[ID]bool {
 	ids := make(map[ID]bool, len(objects))

@@ -32,7 +32,7 @@ type checked struct {
 }
 
 // check lints a target in the working tree. faults are those of its paths that were left out.
-func (t *Trial) check(ctx context.Context, c target, faults []lint.Fault) (out checked, err error) {
+func (t *Trial) check(ctx context.Context, c target, faults []manifests.Problem) (out checked, err error) {
 	options, l, snapshot := t.options(c), t.Linter, *t.current
 	if t.base != nil {
 		options.Screen = &gitops.Screen{Trusted: append([]string{}, t.Trusted...)}
@@ -83,7 +83,7 @@ func (t *Trial) atBase(ctx context.Context, c target) *lint.Report {
 
 // stopped returns the faults that kept paths from being rendered. A guessed chart that has no values and renders an
 // invalid object counts too.
-func (t *Trial) stopped(c checked) []lint.Fault {
+func (t *Trial) stopped(c checked) []manifests.Problem {
 	if c.Report == nil || c.Faults != nil {
 		return c.Faults
 	}
@@ -92,7 +92,7 @@ func (t *Trial) stopped(c checked) []lint.Fault {
 			return len(c.target.Values[p]) == 0 && entry.Within(f.Origin.File, p) && helm.IsChart(t.current.FS, p)
 		}
 		if f.Severity == lint.Error && strings.HasPrefix(f.Rule, "invalid-") && slices.ContainsFunc(c.target.Guessed, inChart) {
-			return []lint.Fault{{File: f.Origin.File, Line: f.Origin.Line, Message: f.Message}}
+			return []manifests.Problem{{Origin: f.Origin, Message: f.Message}}
 		}
 	}
 	return nil
@@ -100,7 +100,7 @@ func (t *Trial) stopped(c checked) []lint.Fault {
 
 // checkApart lints a target that does not render as a whole. It leaves out the paths that do not render alone, so that
 // they hide nothing. Guessed paths that have an object in common are alternatives, and so make several clusters.
-func (t *Trial) checkApart(ctx context.Context, c target, faults []lint.Fault) (all []checked, err error) {
+func (t *Trial) checkApart(ctx context.Context, c target, faults []manifests.Problem) (all []checked, err error) {
 	var good []checked
 	var left []string
 	for _, p := range c.Paths {
@@ -111,7 +111,7 @@ func (t *Trial) checkApart(ctx context.Context, c target, faults []lint.Fault) (
 		if ctx.Err() != nil || err != nil && !slices.Contains(c.Guessed, p) {
 			return nil, errors.Join(err, ctx.Err())
 		} else if err != nil {
-			found = []lint.Fault{{File: p, Message: err.Error()}}
+			found = []manifests.Problem{{Origin: manifests.Origin{File: p}, Message: err.Error()}}
 		}
 		if found == nil {
 			good = append(good, alone)
@@ -132,21 +132,21 @@ func (t *Trial) checkApart(ctx context.Context, c target, faults []lint.Fault) (
 
 // checkTogether lints paths that render alone. If two still define an object differently, such as their Namespace,
 // they are applied one after the other or not both, so the later one is left out.
-func (t *Trial) checkTogether(ctx context.Context, c target, faults []lint.Fault, left []string) (checked, error) {
+func (t *Trial) checkTogether(ctx context.Context, c target, faults []manifests.Problem, left []string) (checked, error) {
 	out, err := t.check(ctx, c, faults)
-	if err == nil && len(out.Faults) > 0 && out.Faults[0].Rule == "duplicate-object" && len(c.Paths) > 1 {
+	if err == nil && len(out.Faults) > 0 && out.Faults[0].Rule == manifests.DuplicateObject && len(c.Paths) > 1 {
 		f := out.Faults[0]
 		i := slices.IndexFunc(c.Paths, func(p string) bool { return entry.Within(f.File, p) })
 		if i < 0 { // it is in a base
 			i = len(c.Paths) - 1
 		}
-		f.Rule, f.Fix = lint.NotChecked, "Keep one of them, or list the clusters in .refloat.yaml (refloat try --init)."
+		f.Rule, f.Fix = manifests.NotChecked, "Keep one of them, or list the clusters in .refloat.yaml (refloat try --init)."
 		f.Message = c.Paths[i] + " was left out, because " + f.Message
 		left, c.Paths = append(slices.Clip(left), c.Paths[i]), text.Without(c.Paths, c.Paths[i])
 		return t.checkTogether(ctx, c, append(slices.Clip(faults), f), left)
 	}
 	out.left = left
-	hides := func(f lint.Fault) bool { return f.Hides && f.Rule != lint.NotChecked }
+	hides := func(f manifests.Problem) bool { return f.Hides && !f.Unchecked() }
 	if !slices.Contains(out.Gaps, linter.Unfinished) && slices.ContainsFunc(faults, hides) {
 		out.Gaps = append(out.Gaps, linter.Unfinished)
 	}
@@ -155,19 +155,21 @@ func (t *Trial) checkTogether(ctx context.Context, c target, faults []lint.Fault
 
 // ofPath returns the faults to report for a path that does not render. If it is only a guess, they are no errors,
 // unless it is a chart that no values can render.
-func (t *Trial) ofPath(c target, p string, found []lint.Fault) []lint.Fault {
+func (t *Trial) ofPath(c target, p string, found []manifests.Problem) []manifests.Problem {
 	f, isChart := found[0], helm.IsChart(t.current.FS, p)
-	if !slices.Contains(c.Guessed, p) || f.Rule == lint.NotChecked || isChart && f.Syntax {
+	template, ofTemplate := errors.AsType[*helm.TemplateError](f.Err)
+	neverRenders := isChart && ofTemplate && template.Syntax
+	if !slices.Contains(c.Guessed, p) || f.Unchecked() || neverRenders {
 		found[0].Hides = true
 		return found
 	}
-	f.Rule = lint.NotChecked
+	f.Rule = manifests.NotChecked
 	f.Fix = "If a cluster deploys it, correct it. Otherwise delete it, or list the clusters in .refloat.yaml (refloat try --init)."
 	if isChart {
 		f.Fix = "If the chart needs values, pass them: refloat try --path " + p + " --values FILE."
 	}
 	f.Message = "it is unknown whether a cluster deploys " + p + ", which does not render: " + f.Message
-	return []lint.Fault{f}
+	return []manifests.Problem{f}
 }
 
 // compatible returns the paths of each cluster. Guessed paths with an object in common are in different clusters, and
@@ -250,7 +252,7 @@ func (t *Trial) findSkipped(now checked) {
 	_ = fs.WalkDir(t.current.FS, ".", func(name string, _ fs.DirEntry, _ error) error { // the rendering has reported errors
 		if ext := path.Ext(name); (ext == ".yaml" || ext == ".yml") && !used[name] && !strings.HasPrefix(path.Base(name), "kustomization.") {
 			if data, _ := fs.ReadFile(t.current.FS, name); content.Match(data) {
-				now.Report.Add(lint.NotChecked, lint.Warning, manifests.Origin{File: name}, "no object was read from this file")
+				now.Report.Add(manifests.NotChecked, lint.Warning, manifests.Origin{File: name}, "no object was read from this file")
 				at := slices.IndexFunc(now.Report.Findings, func(f lint.Finding) bool { return f.Origin.File == name })
 				now.Report.Findings[at].Fix = "Check the command that wrote it."
 			}

@@ -132,7 +132,7 @@ func overrides(objects []manifests.Object) (list []v1beta1.DrillOverride, omitte
 	defined := map[schema.GroupKind]bool{}
 	for _, o := range objects {
 		if o.GetKind() == "CustomResourceDefinition" {
-			defined[manifests.DefinedKind(o.Object)] = true
+			defined[manifests.ReadCRD(o.Object).Kind] = true
 		}
 	}
 	for _, o := range objects {

@@ -183,12 +183,12 @@ func (c *Cluster) addFailed(o report.Object, kubernetes string, complete bool) b
 }
 
 // addSkipped records the parts that lint read and the drill did not.
-func (c *Cluster) addSkipped(unread []manifests.Warning) {
+func (c *Cluster) addSkipped(unread []manifests.Problem) {
 	n := 0
 	for _, w := range unread {
 		same := func(f lint.Finding) bool { return f.Unchecked() && f.Origin.String() == w.Origin.String() }
 		if !slices.ContainsFunc(c.unread, same) {
-			c.Add(lint.NotChecked, lint.Warning, w.Origin, "only in the drill: "+withoutPlan(w.Message))
+			c.Add(manifests.NotChecked, lint.Warning, w.Origin, "only in the drill: "+withoutPlan(w.Message))
 			n++
 		}
 	}

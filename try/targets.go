@@ -219,12 +219,12 @@ func (t *Trial) configOf(c *Cluster, config repoconfig.Config) repoconfig.Cluste
 
 // unreadFaults returns one fault for each tool with files that were not rendered. If the user gave paths, only the files
 // in them count.
-func (t *Trial) unreadFaults(c target) (faults []lint.Fault) {
+func (t *Trial) unreadFaults(c target) (faults []manifests.Problem) {
 	files := map[string][]string{}
 	var first []entry.Unread
 	for _, u := range t.survey.Unread {
 		contains := func(p string) bool { return entry.Within(u.File, p) }
-		if t.Rendered || len(t.Paths) > 0 && !slices.ContainsFunc(c.Paths, contains) || t.ignores(lint.NotChecked, u.File) {
+		if t.Rendered || len(t.Paths) > 0 && !slices.ContainsFunc(c.Paths, contains) || t.ignores(manifests.NotChecked, u.File) {
 			continue
 		}
 		if len(files[u.Name()]) == 0 {
@@ -233,10 +233,10 @@ func (t *Trial) unreadFaults(c target) (faults []lint.Fault) {
 		files[u.Name()] = append(files[u.Name()], u.File)
 	}
 	for _, u := range first {
-		f := lint.Fault{
-			Rule: lint.NotChecked,
-			File: u.File,
-			Fix:  "Write its manifests to a directory, and check that: refloat try --rendered DIR.",
+		f := manifests.Problem{
+			Rule:   manifests.NotChecked,
+			Origin: manifests.Origin{File: u.File},
+			Fix:    "Write its manifests to a directory, and check that: refloat try --rendered DIR.",
 		}
 		f.Message = fmt.Sprintf("Refloat does not run %s, so it has not checked %s", u.Name(), some(files[u.Name()]))
 		if u.Tool != nil && u.Tool.Command != "" {
@@ -250,9 +250,9 @@ func (t *Trial) unreadFaults(c target) (faults []lint.Fault) {
 // ignoredFiles returns a finding for each file of another tool that .refloat.yaml ignores, so that the result counts it.
 func (t *Trial) ignoredFiles() (all []lint.Finding) {
 	for _, u := range t.survey.Unread {
-		if t.ignores(lint.NotChecked, u.File) {
+		if t.ignores(manifests.NotChecked, u.File) {
 			all = append(all, lint.Finding{
-				Rule:          lint.NotChecked,
+				Rule:          manifests.NotChecked,
 				Severity:      lint.Warning,
 				Origin:        manifests.Origin{File: u.File},
 				Message:       "it is for " + u.Name(),

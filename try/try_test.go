@@ -34,7 +34,7 @@ func TestVerdict(t *testing.T) {
 	}
 	skipped := func(file string, line int) *report.Report {
 		r := *verified
-		r.Unread = []manifests.Warning{manifests.NotChecked.Warningf(manifests.Origin{File: file, Line: line}, "no chart")}
+		r.Unread = []manifests.Problem{manifests.Problemf(manifests.NotChecked, manifests.Origin{File: file, Line: line}, "no chart")}
 		return &r
 	}
 	anyNode := *verified
@@ -62,7 +62,7 @@ func TestVerdict(t *testing.T) {
 	} {
 		found := &lint.Report{}
 		for range test.unread {
-			found.Add(string(manifests.NotChecked), lint.Warning, manifests.Origin{File: "a.yaml", Line: 3}, "a chart is skipped")
+			found.Add(manifests.NotChecked, lint.Warning, manifests.Origin{File: "a.yaml", Line: 3}, "a chart is skipped")
 			found.Findings[0].Object.Kind = "HelmRelease"
 		}
 		c := Linted([]string{"."}, found, nil)

@@ -50,7 +50,7 @@ func (l *Live) Definitions(b *Backup) ([]*apiextensionsv1.CustomResourceDefiniti
 	}
 	var copies []*apiextensionsv1.CustomResourceDefinition
 	for _, o := range l.definitions {
-		kind := manifests.DefinedKind(o.Object)
+		kind := manifests.ReadCRD(o.Object).Kind
 		if !used[kind] && kind.Group != clusterKind.Group { // the check also reads kinds without objects
 			continue
 		}

@@ -16,7 +16,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -124,15 +123,9 @@ func (m *Management) kinds(ctx context.Context) (kinds, error) {
 		k[builtIn.WithVersion("v1")] = false
 	}
 	for _, d := range definitions {
-		kind := manifests.DefinedKind(d.Object)
-		read, all := wanted(kind, d.GetLabels())
-		if !read {
-			continue
-		}
-		for _, version := range nested.Maps(d.Object, "spec", "versions") {
-			if nested.Bool(version, "storage") {
-				k[kind.WithVersion(fmt.Sprint(version["name"]))] = all
-			}
+		crd := manifests.ReadCRD(d.Object)
+		if read, all := wanted(crd.Kind, d.GetLabels()); read && crd.Storage != "" {
+			k[crd.Kind.WithVersion(crd.Storage)] = all
 		}
 	}
 	return k, nil

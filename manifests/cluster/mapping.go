@@ -94,18 +94,14 @@ func (k *Kinds) Announce(definition *unstructured.Unstructured) []Resource {
 }
 
 func definedBy(definition *unstructured.Unstructured) []Resource {
-	spec := nested.Map(definition.Object, "spec")
+	crd := manifests.ReadCRD(definition.Object)
 	var out []Resource
-	for _, v := range nested.Maps(spec, "versions") {
-		if !nested.Bool(v, "served") {
-			continue
-		}
-		_, status := nested.Map(v, "subresources")["status"]
-		gv := schema.GroupVersion{Group: nested.String(spec, "group"), Version: nested.String(v, "name")}
+	for _, version := range crd.Served {
+		_, status := nested.Map(crd.Versions[version], "subresources")["status"]
 		out = append(out, Resource{
-			GroupVersionResource: gv.WithResource(nested.String(spec, "names", "plural")),
-			Kind:                 nested.String(spec, "names", "kind"),
-			Namespaced:           nested.String(spec, "scope") == "Namespaced",
+			GroupVersionResource: schema.GroupVersionResource{Group: crd.Kind.Group, Version: version, Resource: crd.Plural},
+			Kind:                 crd.Kind.Kind,
+			Namespaced:           crd.Namespaced,
 			StatusSubresource:    status,
 			Listable:             true,
 			Watchable:            true,

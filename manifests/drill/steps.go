@@ -10,7 +10,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -156,12 +155,8 @@ func filter(d *draft, i int, path kinds.Path, keep *kinds.DrillCondition) (lost 
 func input(d *draft, i int) kinds.DrillInput {
 	o := d.objects[i]
 	in := kinds.DrillInput{Object: o.Object, OpenEgress: d.o.OpenEgress, CloudIdentities: identities}
-	if crd, defined := d.given.Definition(o.GroupKind()); defined && !crd.Generated {
-		for _, v := range nested.Maps(d.objects[crd.By.At].Object, "spec", "versions") {
-			if nested.String(v, "name") == o.GroupVersionKind().Version {
-				in.Schema = nested.Map(v, "schema", "openAPIV3Schema")
-			}
-		}
+	if crd, defined := d.given.Definition(o.GroupKind()); defined {
+		in.Schema = crd.Schema(o.GroupVersionKind().Version)
 	}
 	return in
 }

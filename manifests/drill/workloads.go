@@ -375,7 +375,7 @@ func (t *triage) unanswered() {
 		for _, kind := range kinds.DefinedBy(o.Unstructured) {
 			for _, name := range names {
 				if t.stoppedControllers[name].Handles.Match(o.GroupKind()) {
-					made[kind.GroupKind] = name
+					made[kind.Kind] = name
 				}
 			}
 		}

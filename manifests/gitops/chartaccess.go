@@ -1,8 +1,6 @@
 package gitops
 
 import (
-	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/url"
@@ -11,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
@@ -135,37 +134,27 @@ func authOf(address string, credentials, certificates map[string][]byte) (helm.A
 	return auth, nil
 }
 
-// registryEntry is the entry for one address in the configuration of a registry.
-type registryEntry struct{ Username, Password, Auth string }
-
 // registryAuth finds the entry for an address. Errors contain nothing from the Secret.
 func registryAuth(address string, config []byte, auth helm.Auth) (helm.Auth, error) {
-	var parsed struct {
-		Auths map[string]registryEntry `json:"auths"`
-	}
-	if json.Unmarshal(config, &parsed) != nil {
+	logins, valid := manifests.RegistryLogins(config)
+	if !valid {
 		return auth, errors.New("its Secret has an invalid .dockerconfigjson")
 	}
 	u, err := url.Parse(address)
 	if err != nil {
 		return auth, errors.New("its address is not a valid URL")
 	}
-	entry, ok := entryFor(u, parsed.Auths)
-	if !ok {
-		return auth, nil
-	}
-	auth.Username, auth.Password = entry.Username, entry.Password
-	if text, err := base64.StdEncoding.DecodeString(entry.Auth); err == nil && entry.Username == "" {
-		auth.Username, auth.Password, _ = strings.Cut(string(text), ":")
+	if entry, ok := entryFor(u, logins); ok {
+		auth.Username, auth.Password = entry.Username, entry.Password
 	}
 	return auth, nil
 }
 
 // entryFor returns the entry with the longest matching path. An entry for another path of the same
 // host counts only if it is the only entry for the host. Otherwise it may belong to another user.
-func entryFor(u *url.URL, entries map[string]registryEntry) (best registryEntry, found bool) {
+func entryFor(u *url.URL, entries map[string]manifests.RegistryLogin) (best manifests.RegistryLogin, found bool) {
 	longest, others := -1, 0
-	var other registryEntry
+	var other manifests.RegistryLogin
 	for name, entry := range sortedmap.All(entries) {
 		host, path, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(name, "https://"), "http://"), "/")
 		if host != u.Host && (u.Host != "docker.io" || host != "index.docker.io") {

@@ -161,7 +161,7 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 	}
 	out := rendered(r, found, result)
 	if noDefaults != nil && len(r.ValuesFiles) > 0 {
-		out.Warnings = append(out.Warnings, manifests.FluxWillFail.Warningf(manifests.Origin{File: cmp.Or(found.Dir, found.String())},
+		out.Warnings = append(out.Warnings, manifests.Problemf(manifests.FluxWillFail, manifests.Origin{File: cmp.Or(found.Dir, found.String())},
 			"Flux will fail to apply valuesFiles, because the chart has no values.yaml: add an empty one"))
 	}
 	out.AsksForKinds = unknown || found.Mentions("APIVersions")

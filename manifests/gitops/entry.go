@@ -41,8 +41,8 @@ func (d *driver) renderReadable(
 		return all, d.tolerated(all.Unread)
 	}
 	for _, unread := range all.Unread {
-		if at, ok := errors.AsType[*render.InputError](unread); ok {
-			all.Warnings = append(all.Warnings, manifests.NotChecked.Warningf(manifests.Origin{File: at.File, Line: at.Line}, "%s", at.Message))
+		if at, ok := errors.AsType[*manifests.Problem](unread); ok {
+			all.Warnings = append(all.Warnings, manifests.Problemf(manifests.NotChecked, at.Origin, "%s", at.Message))
 		}
 	}
 	return all, nil
@@ -59,7 +59,7 @@ func (d *driver) renderEntries(
 ) (*render.Result, error) {
 	o.Ignored = flux.Ignored(snap.FS)
 	all, failure := renderPaths(ctx, snap, paths, o, charts)
-	if _, invalid := errors.AsType[*render.InputError](failure); !invalid {
+	if _, invalid := errors.AsType[*manifests.Problem](failure); !invalid {
 		return all, failure
 	}
 	var found []manifests.Object

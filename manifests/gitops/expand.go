@@ -172,7 +172,7 @@ type Result struct {
 	// Follows names the releases that Refloat rendered like, such as "Flux 2.10 with Helm 4".
 	Follows []string
 	// Warnings are messages for users.
-	Warnings []manifests.Warning
+	Warnings []manifests.Problem
 	// Faults are invalid definitions. They are set only in mode Lint; the other
 	// definitions are still expanded.
 	Faults []error

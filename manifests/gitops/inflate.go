@@ -25,7 +25,7 @@ import (
 // runs. Values have the order of kustomize, and objects keep the namespace that they set.
 func (r *argoRenderer) inflate(
 	ctx context.Context, q argocd.KustomizeRequest, h render.HelmChart,
-) ([]manifests.Object, []manifests.Warning, error) {
+) ([]manifests.Object, []manifests.Problem, error) {
 	release := cmp.Or(h.NameTemplate, h.ReleaseName, "release-name") // the default of helm template
 	switch {
 	case h.Name == "":
@@ -59,12 +59,12 @@ func (r *argoRenderer) inflate(
 
 // inflate renders a chart for the kustomization of a state path, like kustomize build
 // --enable-helm. Users who apply such a path by hand pass this flag.
-func (d *driver) inflate(ctx context.Context, c render.HelmChart) ([]manifests.Object, []manifests.Warning, error) {
+func (d *driver) inflate(ctx context.Context, c render.HelmChart) ([]manifests.Object, []manifests.Problem, error) {
 	d.argo.renderer.begin(c.Dir)
 	objects, warnings, err := d.argo.renderer.inflate(ctx, argocd.KustomizeRequest{}, c)
 	if skipped := (*flux.SkippedError)(nil); errors.As(err, &skipped) && d.options.Mode.skips() {
-		unread := manifests.NotChecked.Warningf(manifests.Origin{File: c.Dir}, "a chart of helmCharts is skipped: %v", err)
-		return nil, []manifests.Warning{unread}, nil
+		unread := manifests.Problemf(manifests.NotChecked, manifests.Origin{File: c.Dir}, "a chart of helmCharts is skipped: %v", err)
+		return nil, []manifests.Problem{unread}, nil
 	}
 	return objects, warnings, err
 }

@@ -319,7 +319,7 @@ func (m *merger) ownInstallation(p *planned, o manifests.Object) bool {
 	}
 	switch id := o.ID(); id.GroupKind() {
 	case index.CRD:
-		return reader.owns(manifests.DefinedKind(o.Object))
+		return reader.owns(manifests.ReadCRD(o.Object).Kind)
 	case index.Namespace:
 		argo, isArgo := reader.(*argoTool)
 		return isArgo && id.Name == argo.home(m.cluster.state)

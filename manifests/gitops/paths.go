@@ -45,7 +45,7 @@ func renderPaths(ctx context.Context, snap *source.Snapshot, paths []string, o r
 		err := release(ctx, snap, p, cmp.Or(o.PathNamespaces[p], o.DefaultNamespace, "default"), charts, all)
 		if _, skipped := errors.AsType[*flux.SkippedError](err); skipped && charts.partial {
 			at := manifests.Origin{File: dir}
-			all.Warnings = append(all.Warnings, manifests.NotChecked.Warningf(at, "%s", strings.TrimPrefix(err.Error(), dir+": ")))
+			all.Warnings = append(all.Warnings, manifests.Problemf(manifests.NotChecked, at, "%s", strings.TrimPrefix(err.Error(), dir+": ")))
 		} else if err != nil {
 			return nil, err
 		}
@@ -88,7 +88,7 @@ func release(ctx context.Context, snap *source.Snapshot, statePath, namespace st
 			values, err = helm.ParseValues(name, text)
 		}
 		if err != nil {
-			return &render.InputError{File: dir, Message: err.Error()}
+			return render.ErrorAt(manifests.Origin{File: dir}, nil, "%v", err)
 		}
 		request.Values = helm.MergeValues(request.Values, values)
 	}
@@ -104,7 +104,7 @@ func release(ctx context.Context, snap *source.Snapshot, statePath, namespace st
 		return errorAt(manifests.Origin{File: dir}, err)
 	}
 	if len(made.CRDs)+len(made.Objects) == 0 {
-		return &render.InputError{File: dir, Message: "the chart renders no objects; check its values"}
+		return render.ErrorAt(manifests.Origin{File: dir}, nil, "the chart renders no objects; check its values")
 	}
 	// A client-side upgrade works with Helm 3 and 4, and has no conflict with the field manager of Refloat.
 	installed, err := made.Release(request, false)

@@ -8,7 +8,7 @@ import (
 // problems collects what does not end an expansion.
 type problems struct {
 	lint     bool
-	warnings []manifests.Warning
+	warnings []manifests.Problem
 	faults   []error
 }
 

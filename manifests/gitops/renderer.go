@@ -146,7 +146,7 @@ func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest)
 		inner.Kustomize = render.OlderKustomize
 	}
 	if q.EnableHelm {
-		inner.Inflate = func(ctx context.Context, c render.HelmChart) ([]manifests.Object, []manifests.Warning, error) {
+		inner.Inflate = func(ctx context.Context, c render.HelmChart) ([]manifests.Object, []manifests.Problem, error) {
 			return r.inflate(ctx, q, c)
 		}
 	}

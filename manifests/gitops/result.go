@@ -63,7 +63,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, charts []C
 	}
 	d.collectWarnings()
 	r.Follows = append(r.Follows, d.attempt.followedFlux(d.state)...)
-	if len(r.Objects) == 0 && !d.options.Unapplied && !slices.ContainsFunc(rendered.Warnings, manifests.Warning.Unchecked) {
+	if len(r.Objects) == 0 && !d.options.Unapplied && !slices.ContainsFunc(rendered.Warnings, manifests.Problem.Unchecked) {
 		return nil, d.nothing(skipped)
 	}
 	special := func(o manifests.Object) bool { return o.Rules != nil }
@@ -221,18 +221,13 @@ func (d *driver) final(a *attempt) bool {
 // located returns the fault of a definition. In mode Lint, it adds file and line.
 func (d *driver) located(a *attempt) error {
 	var (
-		input      *render.InputError
+		input      *manifests.Problem
 		definition *flux.DefinitionError
 	)
 	if d.options.Mode != Lint || errors.As(a.fault, &input) || errors.As(a.fault, &definition) {
 		return a.fault
 	}
 	return errorAt(a.origin, a.fault)
-}
-
-// errorAt adds a location to an error.
-func errorAt(at manifests.Origin, err error) error {
-	return render.ErrorAt(at, err, "%v", err)
 }
 
 // unmade returns the error for a definition whose tool is not on the cluster.
@@ -242,7 +237,7 @@ func (d *driver) unmade(id manifests.ID, at manifests.Origin, reason error) erro
 	if d.options.Mode != Lint {
 		return err
 	}
-	return render.ErrorAt(at, render.ErrUnmade, "%s", strings.TrimPrefix(err.Error(), at.String()+": "))
+	return new(manifests.Problemf(manifests.MissingDefinition, at, "%s", strings.TrimPrefix(err.Error(), at.String()+": ")))
 }
 
 // causes removes definitions that wait for input if other definitions are invalid. The invalid ones
@@ -270,4 +265,9 @@ func (d *driver) empty() (all []manifests.Object) {
 		}
 	}
 	return all
+}
+
+// errorAt adds a location to an error.
+func errorAt(at manifests.Origin, err error) error {
+	return render.ErrorAt(at, err, "%v", err)
 }

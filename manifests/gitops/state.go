@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -85,13 +84,13 @@ func (s *state) add(o manifests.Object, turn int) {
 // define records the scope of the kinds that an object defines.
 func (s *state) define(o manifests.Object) {
 	for _, k := range kinds.DefinedBy(o.Unstructured) {
-		s.scopes[k.GroupKind] = k.Namespaced
+		s.scopes[k.Kind] = k.Namespaced
 	}
 	s.subscribe(o)
-	if o.GroupKind() != index.CRD {
-		return
+	if o.GroupKind() == index.CRD {
+		crd := manifests.ReadCRD(o.Object)
+		s.scopes[crd.Kind] = crd.Namespaced
 	}
-	s.scopes[manifests.DefinedKind(o.Object)] = nested.String(o.Object, "spec", "scope") == "Namespaced"
 }
 
 // place sets the target namespace on objects of a unit that have none.

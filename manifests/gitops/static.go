@@ -46,7 +46,7 @@ func twice(objects []manifests.Object) error {
 			if o.IsHook() && o.Origin.Unit == first.Origin.Unit {
 				message = fmt.Sprintf("%s gets the same name as the one at %s: use different prefixes in generateName", id, first.Origin)
 			}
-			faults = append(faults, render.ErrorAt(o.Origin, render.ErrDuplicate, "%s", message))
+			faults = append(faults, new(manifests.Problemf(manifests.DuplicateObject, o.Origin, "%s", message)))
 			continue
 		}
 		seen[id] = o

@@ -6,9 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
-	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // planned is a unit while the result is built.
@@ -115,12 +113,8 @@ func (n *planner) resolve() error {
 				n.warn(fmt.Sprintf("%s: %s: %s names %s, which may be in a unit that is left to Flux: Refloat does not wait for it",
 					p.Origin, p.Name, dep.Reason, dep.Unit))
 			default:
-				faults = append(faults, &flux.DefinitionError{
-					Origin: p.Origin,
-					Unit:   p.Name,
-					Field:  dep.Reason,
-					Err:    fmt.Errorf("names %s, %w", dep.Unit, render.ErrNoDependency),
-				})
+				faults = append(faults, new(manifests.Problemf(manifests.MissingDependency, p.Origin,
+					"%s: %s names %s, which is not in the repository", p.Name, dep.Reason, dep.Unit)))
 			}
 		}
 		p.After = kept
@@ -227,7 +221,8 @@ func sorted(all []*planned, byName map[string]*planned) ([]*planned, error) {
 			return nil
 		case open:
 			names := append(path[slices.Index(path, p.Name):], p.Name)
-			return render.ErrorAt(p.Origin, render.ErrCycle, "units wait for each other in a cycle: %s; remove one dependency", chain(names))
+			return new(manifests.Problemf(manifests.DependencyCycle, p.Origin,
+				"units wait for each other in a cycle: %s; remove one dependency", chain(names)))
 		}
 		mark[p.Name] = open
 		path = append(path, p.Name)

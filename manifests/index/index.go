@@ -54,13 +54,8 @@ func (it *Item) Where() string { return it.Origin.Describe(it.ID.String()) }
 
 // Definition describes a kind that an item defines.
 type Definition struct {
-	By         *Item
-	Kind       schema.GroupKind
-	Plural     string
-	Namespaced bool
-	// Served and Storage are versions.
-	Served  []string
-	Storage string
+	manifests.CRD
+	By *Item
 	// Generated is true if By is not a CRD, but an object from which an operator generates one.
 	Generated bool
 }
@@ -107,26 +102,12 @@ func (x *Index) Add(it *Item) {
 		x.Aggregated[schema.GroupVersion{Group: nested.String(it.Spec, "group"), Version: nested.String(it.Spec, "version")}] = it
 	}
 	for _, k := range kinds.DefinedBy(it.Unstructured) {
-		generated := &Definition{By: it, Kind: k.GroupKind, Plural: k.Plural, Namespaced: k.Namespaced, Served: k.Versions, Generated: true}
-		x.definitions[k.GroupKind] = cmp.Or(x.definitions[k.GroupKind], generated)
+		x.definitions[k.Kind] = cmp.Or(x.definitions[k.Kind], &Definition{CRD: k, By: it, Generated: true})
 	}
 }
 
 func (x *Index) addCRD(it *Item) {
-	d := &Definition{
-		By:         it,
-		Kind:       manifests.DefinedKind(it.Raw),
-		Plural:     nested.String(it.Spec, "names", "plural"),
-		Namespaced: it.Spec["scope"] == "Namespaced",
-	}
-	for _, v := range nested.Maps(it.Spec, "versions") {
-		if nested.Bool(v, "served") {
-			d.Served = append(d.Served, nested.String(v, "name"))
-		}
-		if nested.Bool(v, "storage") {
-			d.Storage = nested.String(v, "name")
-		}
-	}
+	d := &Definition{CRD: manifests.ReadCRD(it.Raw), By: it}
 	if !x.HasCRD(d.Kind) {
 		x.definitions[d.Kind] = d
 		x.CRDs = append(x.CRDs, d)

@@ -97,9 +97,9 @@ var answers = map[string]func(o manifests.Object, want string) string{
 		return list(kinds.Of(o.ID().GroupKind()).After, func(n kinds.Need) []string { return named(n.IDs(o.Object, o.GetNamespace())) })
 	},
 	"defines": func(o manifests.Object, _ string) string {
-		return list(kinds.DefinedBy(o.Unstructured), func(k kinds.DefinedKind) []string {
+		return list(kinds.DefinedBy(o.Unstructured), func(k manifests.CRD) []string {
 			scope := onlyIf(k.Namespaced, "namespaced")
-			return []string{strings.TrimSpace(fmt.Sprintln(scope, k.GroupKind, k.Versions, k.Plural))}
+			return []string{strings.TrimSpace(fmt.Sprintln(scope, k.Kind, k.Served, k.Plural))}
 		})
 	},
 	"derived": func(o manifests.Object, _ string) string {

@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -188,44 +187,25 @@ type Definition struct {
 	Versions []Template `json:"versions"`
 }
 
-// DefinedKind is a kind that has no CRD in the repository, because a controller generates it.
-type DefinedKind struct {
-	schema.GroupKind
-	Plural     string
-	Namespaced bool
-	// Versions are the served versions.
-	Versions []string
-}
-
 // DefinedBy returns the kinds whose CRDs a controller generates from an object.
-func DefinedBy(u *unstructured.Unstructured) (all []DefinedKind) {
+func DefinedBy(u *unstructured.Unstructured) (all []manifests.CRD) {
 	for _, d := range Of(u.GroupVersionKind().GroupKind()).Defines {
-		k := DefinedKind{
-			GroupKind:  schema.GroupKind{Group: cmp.Or(d.Group.Text(u.Object), d.DefaultGroup), Kind: d.Kind.Text(u.Object)},
+		k := manifests.CRD{
+			Kind:       schema.GroupKind{Group: cmp.Or(d.Group.Text(u.Object), d.DefaultGroup), Kind: d.Kind.Text(u.Object)},
 			Plural:     d.Plural.Text(u.Object),
 			Namespaced: d.Namespaced.given() && d.Namespaced.allows(u.Object, nil, false),
 		}
 		for _, v := range d.Versions {
-			k.Versions = append(k.Versions, v.All(u.Object)...)
+			k.Served = append(k.Served, v.All(u.Object)...)
 		}
 		if len(d.Versions) == 0 {
-			k.Versions = ServedVersions(u)
+			k.Served = manifests.ReadCRD(u.Object).Served // the object lists its versions as a CRD does
 		}
-		if k.Group != "" && k.Kind != "" {
+		if k.Kind.Group != "" && k.Kind.Kind != "" {
 			all = append(all, k)
 		}
 	}
 	return all
-}
-
-// ServedVersions returns the names of the versions that a CRD serves.
-func ServedVersions(u *unstructured.Unstructured) (names []string) {
-	for _, v := range nested.Maps(u.Object, "spec", "versions") {
-		if name := nested.String(v, "name"); name != "" && nested.Bool(v, "served") {
-			names = append(names, name)
-		}
-	}
-	return names
 }
 
 // Package is what an operator adds to the cluster.

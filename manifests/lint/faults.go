@@ -21,44 +21,28 @@ import (
 
 // FaultsOf splits a rendering error into faults. It returns nil if the error is not about the
 // content of files.
-func FaultsOf(err error) []Fault {
+func FaultsOf(err error) []manifests.Problem {
 	if all, ok := err.(interface{ Unwrap() []error }); ok {
-		var out []Fault
+		var out []manifests.Problem
 		for _, e := range all.Unwrap() {
 			out = append(out, FaultsOf(e)...)
 		}
 		return out
 	}
-	fetch, _ := errors.AsType[*manifests.FetchError](err)
-	var input *render.InputError
-	var definition *flux.DefinitionError
-	switch {
-	case errors.As(err, &input):
-	case errors.As(err, &definition):
-		message := strings.TrimPrefix(definition.Error(), definition.Origin.String()+": ")
-		f := Fault{File: definition.Origin.File, Line: definition.Origin.Line, Message: message, Fetch: fetch}
-		if errors.Is(err, render.ErrNoDependency) {
-			f.Rule = "missing-dependency"
-		}
-		return []Fault{f}
-	default:
+	var f manifests.Problem
+	if input, ok := errors.AsType[*manifests.Problem](err); ok {
+		f = *input
+	} else if definition, ok := errors.AsType[*flux.DefinitionError](err); ok {
+		f.Origin = definition.Origin.In("")
+		f.Message = strings.TrimPrefix(definition.Error(), f.Origin.String()+": ")
+	} else {
 		return nil
 	}
-	f := Fault{File: input.File, Line: input.Line, Message: input.Message, Fetch: fetch, Obstacle: manifests.ObstacleOf(err)}
-	if template, ok := errors.AsType[*helm.TemplateError](err); ok {
-		f.Template, f.Syntax = true, template.Syntax
+	f.Err = err
+	if errors.Is(err, render.ErrRemote) || errors.Is(err, render.ErrProgram) { // the file is valid, and Argo CD or Flux may render it
+		f.Rule = manifests.NotChecked
 	}
-	switch {
-	case errors.Is(err, render.ErrDuplicate):
-		f.Rule = "duplicate-object"
-	case errors.Is(err, render.ErrCycle):
-		f.Rule = "dependency-cycle"
-	case errors.Is(err, render.ErrUnmade):
-		f.Rule = "missing-definition"
-	case errors.Is(err, render.ErrRemote), errors.Is(err, render.ErrProgram): // the file is valid, and Argo CD or Flux may render it
-		f.Rule = NotChecked
-	}
-	return []Fault{f}
+	return []manifests.Problem{f}
 }
 
 // Closed is a decrypter that decrypts nothing. The lint rules only need names and keys, which
@@ -128,29 +112,31 @@ func Encrypted(objects []manifests.Object) string {
 func fileFaults(c *checker) {
 	for _, f := range c.in.Faults {
 		name := cmp.Or(f.Rule, "invalid-manifest")
-		if f.Fetch != nil && mirroredAddress(c, f.Fetch.URL) {
-			name = NotChecked // lint does not have the credentials of a plan's mirror
+		obstacle := manifests.ObstacleOf(f.Err)
+		fetch, unfetched := errors.AsType[*manifests.FetchError](f.Err)
+		if unfetched && mirroredAddress(c, fetch.URL) {
+			name = manifests.NotChecked // lint does not have the credentials of a plan's mirror
 		}
 		r := rule(name)
 		switch {
-		case name == "missing-dependency" && slices.ContainsFunc(c.Items, func(it *item) bool {
+		case name == manifests.MissingDependency && slices.ContainsFunc(c.Items, func(it *item) bool {
 			return it.Origin.File == f.File && len(fluxDependencies(it)) > 0
 		}):
 			continue // dependsOn reports it with the object
 		case f.Fix != "":
 			r.Fix = f.Fix
-		case name == NotChecked:
-			r.Fix = uncheckedFix(f.Obstacle)
-		case f.Fetch != nil:
+		case name == manifests.NotChecked:
+			r.Fix = uncheckedFix(obstacle)
+		case unfetched:
 			r.Fix = "Check the address, name and version of the chart, and its credentials."
-		case f.Template:
+		case errors.As(f.Err, new(*helm.TemplateError)):
 			r.Fix = "Correct the template, or set the value that it needs. helm template shows the same error."
 		case name == "invalid-manifest" && strings.HasPrefix(strings.ToLower(path.Base(f.File)), "kustomization"):
 			r.Fix = "Change the kustomization or the files that it lists, until kustomize build " + path.Dir(f.File) + " works."
 		}
 		c.found = append(c.found, Finding{
-			Rule: name, Severity: r.Severity, Subject: sharedCause(f.Obstacle), Origin: manifests.Origin{File: f.File, Line: f.Line},
-			Message: strings.ReplaceAll(f.Message, "\n", " "), Why: r.Why, Fix: r.Fix, chart: f.Chart,
+			Rule: name, Severity: r.Severity, Subject: sharedCause(obstacle), Origin: f.Origin,
+			Message: strings.ReplaceAll(f.Message, "\n", " "), Why: r.Why, Fix: r.Fix, chart: errors.Is(f.Err, errChartSkipped),
 		})
 	}
 }

@@ -73,7 +73,7 @@ func servedHosts(c *checker) map[string]*item {
 
 // imageNames finds images whose name the kubelet refuses.
 func imageNames(c *checker) {
-	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, OpaqueSecrets: c.in.OpaqueSecrets}) {
+	for _, u := range c.imageUses {
 		it, err := c.Get(u.Object), images.CheckName(u.Image)
 		if it == nil || err == nil || u.Replaced != "" || strings.HasPrefix(u.Image, render.Ciphertext) {
 			continue

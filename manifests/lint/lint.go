@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/redact"
@@ -34,7 +35,7 @@ type Input struct {
 	// Sources is the input of the rules about sources that are gone.
 	Sources Sources
 	// Faults are errors in files that could not be rendered.
-	Faults []Fault
+	Faults []manifests.Problem
 	// Unread are definitions that could not be expanded.
 	Unread []gitops.Skipped
 	// Empty are definitions that were expanded to no object.
@@ -58,27 +59,6 @@ type Input struct {
 	Planned, KeepsKeys, Announces bool
 	// Kept are the Secrets of spec.keptSecrets.
 	Kept []manifests.ID
-}
-
-// Fault is an error in a file that could not be rendered.
-type Fault struct {
-	// Rule is the ID of a rule of this package. Empty means invalid-manifest.
-	Rule    string
-	File    string
-	Line    int
-	Message string
-	// Fetch is set if a chart could not be fetched.
-	Fetch *manifests.FetchError
-	// Chart is true if a chart was skipped.
-	Chart bool
-	// Hides is true if the fault kept a whole path from being rendered.
-	Hides bool
-	// Fix replaces that of the rule, unless it is empty.
-	Fix string
-	// Template is true if the fault is in a template of a chart, and Syntax if that fails with any values.
-	Template, Syntax bool
-	// Obstacle is as in Unread.
-	Obstacle manifests.Obstacle
 }
 
 // checks run in this order. Only expiring depends on another one: it reads what sealedSecrets opened.
@@ -105,6 +85,7 @@ func Run(in Input) (*Report, error) {
 		return nil, err
 	}
 	c := &checker{state: newState(in), findings: findings{private: in.Private}, in: in, release: release}
+	c.imageUses = images.List(images.Input{Objects: in.Objects, Units: in.Units, OpaqueSecrets: in.OpaqueSecrets})
 	for _, check := range checks {
 		check(c)
 	}
@@ -130,7 +111,8 @@ type checker struct {
 	// unsealed has the values of the SealedSecrets that could be opened.
 	unsealed map[*item]map[string][]byte
 	// keyNames is the cache of keyPrefix.
-	keyNames map[manifests.ID]bool
+	keyNames  map[manifests.ID]bool
+	imageUses []images.Use
 }
 
 // minor is the minor version of Kubernetes, for example 36 for 1.36.

@@ -14,7 +14,7 @@ import (
 const pitfallObject = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  namespace: default\n"
 
 var pitfalls = []struct {
-	rule  manifests.Pitfall
+	rule  string
 	at    string
 	files map[string]string
 }{

@@ -80,7 +80,7 @@ func retiredSources(c *checker) {
 }
 
 func retiredImages(c *checker) {
-	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, OpaqueSecrets: c.in.OpaqueSecrets}) {
+	for _, u := range c.imageUses {
 		it := c.Get(u.Object)
 		if it == nil || u.Replaced != "" || u.Preloaded() {
 			continue

@@ -2,6 +2,7 @@ package lint
 
 import (
 	"cmp"
+	"errors"
 	"path"
 	"reflect"
 	"slices"
@@ -91,7 +92,7 @@ func (s *state) target(id manifests.ID) *item {
 
 // findOpaque finds Flux, Argo CD and Helm objects whose content was not rendered, and directories
 // with a chart that could not be read.
-func (s *state) findOpaque(units []manifests.Unit, faults []Fault) {
+func (s *state) findOpaque(units []manifests.Unit, faults []manifests.Problem) {
 	expanded := map[manifests.ID]bool{}
 	s.definedAt = map[string]manifests.Origin{}
 	for _, u := range units {
@@ -108,9 +109,9 @@ func (s *state) findOpaque(units []manifests.Unit, faults []Fault) {
 		}
 	}
 	for _, f := range faults {
-		if (f.Rule == NotChecked || f.Hides) && f.File != "" {
+		if (f.Rule == manifests.NotChecked || f.Hides) && f.File != "" {
 			id := manifests.ID{Kind: "Path", Name: f.File}
-			if f.Chart {
+			if errors.Is(f.Err, errChartSkipped) {
 				id.Kind = "Chart"
 			}
 			s.opaque = append(s.opaque, &item{ID: id})

@@ -9,9 +9,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/index"
 )
 
-// NotChecked is the rule for the parts of a repository that were not read.
-const NotChecked = string(manifests.NotChecked)
-
 // DrillFailed is the rule for problems that only the drill of refloat try finds.
 const DrillFailed = "drill-failed"
 
@@ -19,7 +16,7 @@ const DrillFailed = "drill-failed"
 const NotDeployed = "not-deployed"
 
 var coverageRules = []Rule{
-	{NotChecked, Warning, "A chart or source could not be read",
+	{manifests.NotChecked, Warning, "A chart or source could not be read",
 		"Its objects are unknown, so they can have any problem.",
 		"Check its address and the network, or use --mirror. Pass credentials with --bootstrap-file."},
 	{NotDeployed, Warning, "No cluster deploys some manifests",
@@ -38,7 +35,7 @@ func unread(c *checker) {
 			it = &item{ID: u.Definition, Object: manifests.Object{Origin: u.Origin}}
 		}
 		c.report(it, finding{
-			rule:    NotChecked,
+			rule:    manifests.NotChecked,
 			subject: sharedCause(u.Obstacle),
 			fix:     uncheckedFix(u.Obstacle),
 			message: strings.TrimPrefix(u.Reason, u.Origin.String()+": "),
@@ -46,7 +43,7 @@ func unread(c *checker) {
 	}
 	for _, it := range c.Items {
 		if who := it.Facts().Deploys; who != "" {
-			c.report(it, finding{rule: NotChecked, subject: it.ID.GroupKind().String(), message: "the objects of {} were not read: " + who,
+			c.report(it, finding{rule: manifests.NotChecked, subject: it.ID.GroupKind().String(), message: "the objects of {} were not read: " + who,
 				fix: "Render them with that tool, and check the output: refloat try --rendered DIR."})
 		}
 	}
@@ -78,10 +75,10 @@ func emptyDefinitions(c *checker) {
 		case written && inPath && it.Is(index.Application) && !strings.Contains("/"+o.Origin.File, "/templates/"): // else a chart is the root
 			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})
 		case it.Is(index.ApplicationSet):
-			c.report(it, finding{rule: NotChecked, subject: "no Application", message: "{} generates no Application",
+			c.report(it, finding{rule: manifests.NotChecked, subject: "no Application", message: "{} generates no Application",
 				fix: "Check its generators. If one selects clusters, pass their Secrets with --bootstrap-file."})
 		default:
-			c.report(it, finding{rule: NotChecked, subject: "no objects", message: "{} has no manifests",
+			c.report(it, finding{rule: manifests.NotChecked, subject: "no objects", message: "{} has no manifests",
 				fix: "Check its path. If it is meant to be empty, ignore this finding in .refloat.yaml."})
 		}
 	}
@@ -101,11 +98,11 @@ func uncheckedFix(obstacle manifests.Obstacle) string {
 	case manifests.NoBootstrapSecret:
 		return "Pass the missing object with --bootstrap-file."
 	}
-	return rule(NotChecked).Fix
+	return rule(manifests.NotChecked).Fix
 }
 
 // Unchecked reports whether the finding is about a part of the repository that could not be read.
-func (f Finding) Unchecked() bool { return f.Rule == NotChecked }
+func (f Finding) Unchecked() bool { return f.Rule == manifests.NotChecked }
 
 // Unchecked returns a text such as "3 charts could not be checked"; "" if everything was read.
 func (r *Report) Unchecked() string {

@@ -79,7 +79,7 @@ func (r *renderer) open(i *item) error {
 }
 
 func (i item) because(err error) error {
-	return &InputError{File: i.file, Line: i.line, Message: err.Error(), Err: err}
+	return ErrorAt(manifests.Origin{File: i.file, Line: i.line}, err, "%v", err)
 }
 
 // refused returns an error for an encrypted resource before the build, if there are no keys to

@@ -42,10 +42,10 @@ func (r *renderer) deduplicate(all []manifests.Object) ([]manifests.Object, erro
 			return nil, err
 		}
 		if !same {
-			fault := ErrorAt(k.obj.Origin, ErrDuplicate,
+			fault := manifests.Problemf(manifests.DuplicateObject, k.obj.Origin,
 				"%s is defined twice with different content, at %s and at %s: keep one, or use a path that contains only one",
 				k.id, r.location(first), r.location(k.obj))
-			faults = append(faults, fault)
+			faults = append(faults, &fault)
 			continue
 		}
 		r.warnings.addf("%s is defined twice, identically, at %s and at %s", k.id, r.location(first), r.location(k.obj))

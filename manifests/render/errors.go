@@ -14,47 +14,14 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 )
 
-// InputError describes a problem in a file of the repository.
-type InputError struct {
-	File    string // path in the repository
-	Line    int    // from 1; 0 if unknown
-	Message string
-	// Err is set if a caller can handle the cause: ErrCycle, ErrDuplicate, ErrEncrypted, ErrProgram,
-	// ErrRemote, or the error of a Decrypter. Otherwise it is nil.
-	Err error
-}
-
-// ErrDuplicate means that an object is defined twice with different content.
-var ErrDuplicate = errors.New("defined twice")
-
-// ErrCycle means that Kustomizations or releases wait for each other.
-var ErrCycle = errors.New("dependency cycle")
-
-// ErrNoDependency means that a Kustomization or release waits for one that does not exist.
-var ErrNoDependency = errors.New("which is not in the repository")
-
 // ErrProgram means that kustomize needs an external program to build the kustomization.
 var ErrProgram = fmt.Errorf("needs an external program, which is %w", manifests.Unsupported)
 
 // ErrRemote means that a kustomization refers to a URL that was not read.
 var ErrRemote = errors.New("refers to a URL that was not read")
 
-// ErrUnmade means that neither the rendering nor a tool on the cluster creates the objects of a
-// definition.
-var ErrUnmade = errors.New("its objects would be missing")
-
-// Unwrap returns Err.
-func (e *InputError) Unwrap() error { return e.Err }
-
-func (e *InputError) Error() string {
-	if e.Line > 0 {
-		return fmt.Sprintf("%s:%d: %s", e.File, e.Line, e.Message)
-	}
-	return e.File + ": " + e.Message
-}
-
-func inputErrorf(file string, line int, format string, args ...any) *InputError {
-	return &InputError{File: file, Line: line, Message: fmt.Sprintf(format, args...)}
+func inputErrorf(file string, line int, format string, args ...any) *manifests.Problem {
+	return ErrorAt(manifests.Origin{File: file, Line: line}, nil, format, args...)
 }
 
 // MissingPathError means that a path to render does not exist.
@@ -79,7 +46,7 @@ const ShownErrors = 10
 func joined(faults []error) error {
 	faults = text.Without(faults, nil)
 	slices.SortStableFunc(faults, func(a, b error) int {
-		var x, y *InputError
+		var x, y *manifests.Problem
 		if errors.As(a, &x) && errors.As(b, &y) {
 			return cmp.Or(strings.Compare(x.File, y.File), cmp.Compare(x.Line, y.Line))
 		}
@@ -109,10 +76,10 @@ func recovered(file string, f func() error) (err error) {
 // warnings collects warnings from several goroutines.
 type warnings struct {
 	mu  sync.Mutex
-	all []manifests.Warning
+	all []manifests.Problem
 }
 
-func (w *warnings) add(more ...manifests.Warning) {
+func (w *warnings) add(more ...manifests.Problem) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.all = append(w.all, more...)
@@ -120,7 +87,7 @@ func (w *warnings) add(more ...manifests.Warning) {
 
 func (w *warnings) addf(format string, args ...any) { w.add(manifests.Warningf(format, args...)) }
 
-func (w *warnings) sorted() []manifests.Warning {
+func (w *warnings) sorted() []manifests.Problem {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return manifests.SortedWarnings(w.all)
@@ -134,7 +101,9 @@ func PathCause(err error) error {
 	return err
 }
 
-// ErrorAt returns an InputError about a place in the repository. cause may be nil.
-func ErrorAt(at manifests.Origin, cause error, format string, args ...any) error {
-	return &InputError{File: at.File, Line: at.Line, Message: fmt.Sprintf(format, args...), Err: cause}
+// ErrorAt returns the error for an invalid manifest. cause may be nil.
+func ErrorAt(at manifests.Origin, cause error, format string, args ...any) *manifests.Problem {
+	problem := manifests.Problemf("", at, format, args...)
+	problem.Err = cause
+	return &problem
 }

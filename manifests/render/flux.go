@@ -94,7 +94,7 @@ func (r *renderer) scan(ctx context.Context, dir string) (names []string, err er
 		}
 		if what := r.unlistable(name, d); what != "" {
 			skipped = append(skipped, name)
-			r.warnings.add(manifests.FluxWillFail.Warningf(manifests.Origin{File: tree.OriginIn(r.files, name)},
+			r.warnings.add(manifests.Problemf(manifests.FluxWillFail, manifests.Origin{File: tree.OriginIn(r.files, name)},
 				"skipped: it is %s; Flux will fail to build %s unless you move it or add a kustomization.yaml", what, dir))
 		} else {
 			names = append(names, name)
@@ -188,7 +188,7 @@ func (k *kustomization) compare(written, read *yaml.Node, key string) {
 			k.r.warnings.addf("%s: Flux ignores the unknown field %q", at, short(key))
 		}
 	case written.Kind == yaml.ScalarNode && written.Tag != "!!null" && read.Tag == "!!str" && read.Value != written.Value:
-		k.r.warnings.add(manifests.UnquotedNumber.Warningf(at, "Flux reads the value of %s as a number or boolean and changes it, "+
+		k.r.warnings.add(manifests.Problemf(manifests.UnquotedNumber, at, "Flux reads the value of %s as a number or boolean and changes it, "+
 			"like 1.30 to 1.3: quote it", short(key)))
 	}
 	if read != nil {
@@ -286,8 +286,9 @@ func (s *survey) earlyNamespace(k *kustomization) {
 	for _, each := range replacements.Content {
 		if from := field(field(resolved(each), "source"), "fieldPath"); from != nil && from.Value == "metadata.namespace" {
 			const early = "the component copies metadata.namespace before %s sets it: move the replacement there"
-			s.r.warnings.add(manifests.ComponentNamespace.Warningf(manifests.Origin{File: k.file, Line: k.doc.at(from)}, early, s.namespacedBy))
-			s.r.suspectedFaults.add(inputErrorf(k.file, k.doc.at(from), early, s.namespacedBy))
+			at := manifests.Origin{File: k.file, Line: k.doc.at(from)}
+			s.r.warnings.add(manifests.Problemf(manifests.ComponentNamespace, at, early, s.namespacedBy))
+			s.r.suspectedFaults.add(ErrorAt(at, nil, early, s.namespacedBy))
 		}
 	}
 }

@@ -22,7 +22,7 @@ import (
 
 // Inflater renders a chart instead of the helm command. It must not set a namespace on objects that
 // have none.
-type Inflater func(ctx context.Context, c HelmChart) (objects []manifests.Object, warnings []manifests.Warning, err error)
+type Inflater func(ctx context.Context, c HelmChart) (objects []manifests.Object, warnings []manifests.Problem, err error)
 
 // HelmChart is an entry of helmCharts in a kustomization.
 type HelmChart struct {
@@ -219,5 +219,5 @@ func programIn(at place, root *yaml.Node) error {
 	if message == "" {
 		return nil
 	}
-	return &InputError{File: at.file, Line: at.line, Message: message, Err: ErrProgram}
+	return ErrorAt(manifests.Origin{File: at.file, Line: at.line}, ErrProgram, "%s", message)
 }

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // looksLikeJSON reports whether the text starts with a JSON object or list. A YAML flow mapping
@@ -31,7 +33,7 @@ func splitJSON(file string, data []byte) ([]document, error) {
 		if errors.Is(err, io.EOF) {
 			return docs, nil
 		}
-		var fault *InputError
+		var fault *manifests.Problem
 		if errors.As(err, &fault) {
 			return nil, fault
 		}

@@ -6,10 +6,8 @@ import (
 	"fmt"
 	"maps"
 	"path"
-	"runtime"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/api/resmap"
@@ -66,21 +64,7 @@ func (r *renderer) built(ctx context.Context, pre *survey, dir string) ([]manife
 	if len(resources) > maxObjects {
 		return nil, inputErrorf(pre.root, 0, "builds more than %d objects", maxObjects)
 	}
-	objects := make([]manifests.Object, len(resources))
-	faults := make([]error, len(resources))
-	var group errgroup.Group
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i, res := range resources {
-		group.Go(func() error {
-			faults[i] = recovered(pre.root, func() (err error) {
-				objects[i], err = pre.object(res)
-				return err
-			})
-			return nil
-		})
-	}
-	_ = group.Wait()
-	return objects, joined(faults)
+	return inParallel(ctx, resources, func(*resource.Resource) string { return pre.root }, pre.object)
 }
 
 // build runs kustomize. kustomize cannot be interrupted. When ctx ends, build returns, but the

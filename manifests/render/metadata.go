@@ -5,7 +5,6 @@ import (
 	k8slabels "k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -15,7 +14,8 @@ func DefinedScopes(objects []manifests.Object) map[schema.GroupKind]bool {
 	scopes := map[schema.GroupKind]bool{}
 	for _, o := range objects {
 		if o.Unstructured != nil && isCRD(&o) {
-			scopes[manifests.DefinedKind(o.Object)] = nested.String(o.Object, "spec", "scope") == "Namespaced"
+			crd := manifests.ReadCRD(o.Object)
+			scopes[crd.Kind] = crd.Namespaced
 		}
 	}
 	return scopes

@@ -32,7 +32,7 @@ func (r *renderer) objects(unit, file string, d document) ([]manifests.Object, e
 			return r.expand(i)
 		}
 		if !r.options.ForArgoCD {
-			r.warnings.add(manifests.FluxWillFail.Warningf(manifests.Origin{File: file},
+			r.warnings.add(manifests.Problemf(manifests.FluxWillFail, manifests.Origin{File: file},
 				"Flux will fail to read a %s, because a key occurs twice or is not a string: remove or quote it", short(d.kind())))
 		}
 	}

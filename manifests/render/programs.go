@@ -33,5 +33,5 @@ func (r *renderer) programmed(dir string) error {
 
 // empty returns the error for a path without objects.
 func (r *renderer) empty(unit string) error {
-	return cmp.Or(r.programmed(unit), error(&InputError{File: unit, Message: "contains no Kubernetes objects: check the path"}))
+	return cmp.Or(r.programmed(unit), error(inputErrorf(unit, 0, "contains no Kubernetes objects: check the path")))
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"path"
 	"regexp"
 	"runtime"
 	"slices"
@@ -140,7 +141,7 @@ func (r *renderer) eachFile(
 	files []string,
 	parse func(file string, data []byte) ([]manifests.Object, error),
 ) ([]manifests.Object, error) {
-	perFile, err := mapFiles(ctx, files, func(file string) ([]manifests.Object, error) {
+	perFile, err := inParallel(ctx, files, path.Clean, func(file string) ([]manifests.Object, error) {
 		data, err := r.read(file)
 		if err != nil {
 			return nil, err
@@ -153,19 +154,20 @@ func (r *renderer) eachFile(
 	return slices.Concat(perFile...), nil
 }
 
-// mapFiles calls parse for many files in parallel. It returns the results in order, and the errors of all files.
-func mapFiles[T any](ctx context.Context, files []string, parse func(file string) (T, error)) ([]T, error) {
-	results := make([]T, len(files))
-	faults := make([]error, len(files))
+// inParallel calls parse for many items at once. It returns the results in order, and the errors of all items.
+// fileOf names the file that is to blame for a panic of the parser.
+func inParallel[I, T any](ctx context.Context, items []I, fileOf func(I) string, parse func(I) (T, error)) ([]T, error) {
+	results := make([]T, len(items))
+	faults := make([]error, len(items))
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i, file := range files {
+	for i, item := range items {
 		group.Go(func() error {
 			if ctx.Err() != nil {
 				return context.Cause(ctx)
 			}
-			faults[i] = recovered(file, func() (err error) {
-				results[i], err = parse(file)
+			faults[i] = recovered(fileOf(item), func() (err error) {
+				results[i], err = parse(item)
 				return err
 			})
 			return nil

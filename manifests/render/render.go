@@ -91,7 +91,7 @@ type Result struct {
 	// the order of files or on the location of objects.
 	Digest string
 	// Warnings are messages for users, in a fixed order.
-	Warnings []manifests.Warning
+	Warnings []manifests.Problem
 	// Unread are the errors of the kustomizations that Options.SkipRemote skipped.
 	Unread []error
 }
@@ -99,7 +99,7 @@ type Result struct {
 // Render renders paths of a snapshot. A path is a directory or a single file, relative to the root
 // of the snapshot; "." is the root. No paths means the root.
 //
-// Errors about content are *InputError, possibly several joined.
+// Errors about content are *manifests.Problem, possibly several joined.
 func Render(ctx context.Context, snap *source.Snapshot, paths []string, o Options) (*Result, error) {
 	r := newRenderer(snap.FS, where(snap), o)
 	if len(paths) == 0 {
@@ -121,7 +121,7 @@ func Render(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 		}
 		named[unit] = o.PathNamespaces[p]
 		if all = append(all, objects...); len(all) > maxObjects {
-			return nil, &InputError{File: unit, Message: fmt.Sprintf("more than %d objects in all", maxObjects)}
+			return nil, inputErrorf(unit, 0, "more than %d objects in all", maxObjects)
 		}
 	}
 	Place(all, func(o manifests.Object) string { return named[o.Origin.Unit] })
@@ -130,7 +130,7 @@ func Render(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 
 // skippedChart reports whether the Inflater skipped a chart, which may be all that a path has.
 func (r *renderer) skippedChart() bool {
-	return slices.ContainsFunc(r.warnings.sorted(), manifests.Warning.Unchecked)
+	return slices.ContainsFunc(r.warnings.sorted(), manifests.Problem.Unchecked)
 }
 
 // result normalizes, sorts and digests the objects.

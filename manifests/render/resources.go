@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -49,7 +50,7 @@ func (f *resourceFiles) add(name string, isConfig bool) {
 
 // outlines parses the resource files in parallel and records where each object is.
 func (f *resourceFiles) outlines(ctx context.Context) error {
-	results, err := mapFiles(ctx, f.names, f.outline)
+	results, err := inParallel(ctx, f.names, path.Clean, f.outline)
 	if err != nil {
 		return err
 	}

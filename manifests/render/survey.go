@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // survey contains what is known about a kustomization before it is built. It has read every
@@ -85,7 +87,7 @@ func (l *faultList) faultBy(cause error, at place, format string, args ...any) {
 	if at.field != "" {
 		message = at.field + " " + message
 	}
-	l.faults = append(l.faults, &InputError{File: at.file, Line: at.line, Message: message, Err: cause})
+	l.faults = append(l.faults, ErrorAt(manifests.Origin{File: at.file, Line: at.line}, cause, "%s", message))
 }
 
 // directory reads the kustomization of a directory and everything that it reaches. forConfigs is

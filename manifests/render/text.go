@@ -19,8 +19,8 @@ type DocumentOptions struct {
 
 // Documents decodes generated text, such as the output of a template or a decrypted file. It
 // applies the same limits and checks, and skips the same documents, as for files of the repository.
-// file names the text in errors, and lines refer to the text. Errors about content are *InputError.
-func Documents(unit, file string, text []byte, o DocumentOptions) (objects []manifests.Object, warnings []manifests.Warning, err error) {
+// file names the text in errors, and lines refer to the text. Errors about content are *manifests.Problem.
+func Documents(unit, file string, text []byte, o DocumentOptions) (objects []manifests.Object, warnings []manifests.Problem, err error) {
 	r := newRenderer(nil, "", Options{GeneratedNames: o.GeneratedNames, ForArgoCD: o.ForArgoCD})
 	r.lastKeyWins = o.LastKeyWins
 	if len(text) > maxFileBytes {

@@ -44,7 +44,7 @@ func Kustomization(ctx context.Context, t Target, c Changes, o Options) (*Result
 		return nil, r.missing(dir, err)
 	}
 	if !info.IsDir() {
-		return nil, &InputError{File: dir, Message: "is a file: use its directory"}
+		return nil, inputErrorf(dir, 0, "is a file: use its directory")
 	}
 	if dir, err = Delink(t.Files, dir); err != nil {
 		return nil, fmt.Errorf("path %q: %w", t.Dir, err)
@@ -132,7 +132,7 @@ func relocated(files fs.FS, err error) error {
 		}
 		return err
 	}
-	if fault := (*InputError)(nil); errors.As(err, &fault) {
+	if fault := (*manifests.Problem)(nil); errors.As(err, &fault) {
 		fault.File = tree.OriginIn(files, fault.File)
 	}
 	return err
@@ -202,7 +202,7 @@ func withoutOwnFiles(err error, known map[string]manifests.Object) error {
 		}
 		return errors.Join(all...)
 	}
-	fault := (*InputError)(nil)
+	fault := (*manifests.Problem)(nil)
 	if !errors.As(err, &fault) {
 		return err
 	}

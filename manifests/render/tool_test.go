@@ -102,7 +102,7 @@ func TestOriginsAndErrorsNameTheOriginalFile(t *testing.T) {
 	}
 	picked.Link("x/bad.yaml", repo, "deep/bad.yaml")
 	_, err = Kustomization(context.Background(), Target{Files: picked, Dir: "x"}, Changes{}, Options{})
-	if fault := (*InputError)(nil); !errors.As(err, &fault) || fault.File != "deep/bad.yaml" {
+	if fault := (*manifests.Problem)(nil); !errors.As(err, &fault) || fault.File != "deep/bad.yaml" {
 		t.Errorf("error %v", err)
 	}
 }

@@ -102,7 +102,7 @@ type Rendered struct {
 	KnownKinds                KnownKinds
 	Warnings                  []string
 	// Unread are the charts and sources that Options.Partial has skipped.
-	Unread []manifests.Warning
+	Unread []manifests.Problem
 	// Stuck is set if the declared order can never finish on a new cluster.
 	Stuck error
 	// Suspended is true if State keeps Flux and Argo CD from acting.

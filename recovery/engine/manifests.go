@@ -200,12 +200,12 @@ func (r *Rendered) configure(snapshot *source.Snapshot) {
 }
 
 // unreadOf returns the charts and sources that an expansion has skipped although the manifests need them.
-func unreadOf(expanded *gitops.Result) (unread []manifests.Warning) {
+func unreadOf(expanded *gitops.Result) (unread []manifests.Problem) {
 	const most = 50 // they go into the report, which has a limit
 	for _, s := range expanded.Skipped {
 		if !s.OnPurpose {
 			reason := text.Line(strings.TrimPrefix(s.Reason, s.Origin.String()+": "), 2000)
-			unread = append(unread, manifests.NotChecked.Warningf(s.Origin, "%s", reason))
+			unread = append(unread, manifests.Problemf(manifests.NotChecked, s.Origin, "%s", reason))
 		}
 	}
 	for _, w := range expanded.Warnings {

@@ -13,7 +13,7 @@ import (
 
 func TestUnreadAreThePartsThatAreMissing(t *testing.T) {
 	got := manifests.Lines(unreadOf(&gitops.Result{
-		Warnings: []manifests.Warning{manifests.Warningf("other"), manifests.NotChecked.Warningf(manifests.Origin{File: "chart"}, "offline")},
+		Warnings: []manifests.Problem{manifests.Warningf("other"), manifests.Problemf(manifests.NotChecked, manifests.Origin{File: "chart"}, "offline")},
 		Skipped: []gitops.Skipped{
 			{Reason: "suspended", OnPurpose: true},
 			{Origin: manifests.Origin{File: "a.yaml", Line: 3}, Reason: "a.yaml:3: needs\na ConfigMap"},

@@ -44,7 +44,7 @@ func (e *engine) lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now tim
 	if rendered.expanded != nil {
 		in.Private = rendered.expanded.Private
 		skipped, _ := lint.Pitfalls(rendered.expanded.Warnings, false) // they may have what the others miss
-		in.Faults = slices.DeleteFunc(skipped, func(f lint.Fault) bool { return f.Rule != lint.NotChecked })
+		in.Faults = slices.DeleteFunc(skipped, func(f manifests.Problem) bool { return f.Rule != manifests.NotChecked })
 	}
 	for _, s := range plan.BootstrapSecrets {
 		in.BootstrapSecrets = append(in.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name})

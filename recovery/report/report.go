@@ -96,7 +96,7 @@ type Report struct {
 	History []Past   `json:"history,omitempty"`
 	Notes   []string `json:"notes,omitempty"`
 	// Unread are the charts and sources that the run skipped. Only the drill of refloat try skips any.
-	Unread []manifests.Warning `json:"unread,omitempty"`
+	Unread []manifests.Problem `json:"unread,omitempty"`
 	// Truncated describes what was left out to limit the size of the report.
 	Truncated string `json:"truncated,omitempty"`
 }

@@ -33,9 +33,9 @@ type Linter struct {
 	Plan v1beta1.RecoveryPlanSpec
 	// Cluster has the Cluster API manifests of the plan; nil if there is none, or if they have ClusterFaults.
 	Cluster       *template.Manifests
-	ClusterFaults []lint.Fault
+	ClusterFaults []manifests.Problem
 	// Unread are the faults for files that were not rendered, and may have objects of the cluster.
-	Unread []lint.Fault
+	Unread []manifests.Problem
 	// Ignore and Assume are as in lint.Input.
 	Ignore []lint.Ignore
 	Assume *lint.Assumptions
@@ -51,7 +51,7 @@ type Result struct {
 	// Gaps describe the unchecked parts that no finding of the rule not-checked names.
 	Gaps []string
 	// Faults are the errors that stopped the rendering.
-	Faults []lint.Fault
+	Faults []manifests.Problem
 }
 
 // Check renders the paths and applies the rules.
@@ -75,7 +75,7 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 	in.Faults, in.Ignore, in.Assume = slices.Concat(in.Faults, l.ClusterFaults, l.Unread), l.Ignore, l.Assume
 	if in.Restored && out.Expanded != nil && len(out.Expanded.Skipped) == 0 { // a part that was skipped could have the tool
 		if plan, err := data.Find(in.Objects); err != nil {
-			in.Faults = append(in.Faults, lint.Fault{Message: err.Error()})
+			in.Faults = append(in.Faults, manifests.Problem{Message: err.Error()})
 		} else {
 			_, lost := plan.Describe()
 			out.Warnings = append(out.Warnings, lost...)
@@ -116,7 +116,7 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		}
 		r.Faults = faults
 		r.Warnings, r.Gaps = []string{"Fix these errors first; other checks were skipped."}, []string{Unfinished}
-		if !slices.ContainsFunc(faults, func(f lint.Fault) bool { return f.Rule != string(manifests.NotChecked) }) {
+		if !slices.ContainsFunc(faults, func(f manifests.Problem) bool { return f.Rule != manifests.NotChecked }) {
 			r.Warnings, r.Gaps = []string{"Nothing was checked, because a kustomization was not rendered."}, nil
 		}
 		return lint.Input{Faults: faults}, nil
@@ -143,14 +143,10 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 	for _, fault := range rendered.Faults {
 		found := lint.FaultsOf(fault)
 		if in.Faults = append(in.Faults, found...); len(found) == 0 {
-			in.Faults = append(in.Faults, lint.Fault{
-				Rule:     string(manifests.NotChecked),
-				Message:  fault.Error(),
-				Obstacle: manifests.ObstacleOf(fault),
-			})
+			in.Faults = append(in.Faults, manifests.Problem{Rule: manifests.NotChecked, Message: fault.Error(), Err: fault})
 		}
 	}
-	if rendered.Unfinished && slices.ContainsFunc(in.Faults, func(f lint.Fault) bool { return f.Rule == "" }) {
+	if rendered.Unfinished && slices.ContainsFunc(in.Faults, func(f manifests.Problem) bool { return f.Rule == "" }) {
 		r.Gaps = append(r.Gaps, Unfinished)
 	}
 	if gap := otherClusters(rendered, o); gap != "" {

@@ -25,12 +25,12 @@ import (
 // definitions contains the schemas of the CustomResourceDefinitions in the manifests. A schema
 // is parsed when an object first needs it, because most kinds of a large operator are not used.
 type definitions struct {
-	written map[schema.GroupVersionKind]map[string]any
+	written map[schema.GroupKind]manifests.CRD
 	read    map[schema.GroupVersionKind]managedfields.TypeConverter
 }
 
 func definitionsIn(objects []manifests.Object) *definitions {
-	d := &definitions{written: map[schema.GroupVersionKind]map[string]any{}, read: map[schema.GroupVersionKind]managedfields.TypeConverter{}}
+	d := &definitions{written: map[schema.GroupKind]manifests.CRD{}, read: map[schema.GroupVersionKind]managedfields.TypeConverter{}}
 	for _, o := range objects {
 		if o.GroupVersionKind() != apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinition") {
 			continue
@@ -38,12 +38,8 @@ func definitionsIn(objects []manifests.Object) *definitions {
 		if nested.Bool(o.Object, "spec", "preserveUnknownFields") {
 			continue
 		}
-		gk := manifests.DefinedKind(o.Object)
-		for _, v := range nested.Maps(o.Object, "spec", "versions") {
-			if content := nested.Map(v, "schema", "openAPIV3Schema"); content != nil {
-				d.written[gk.WithVersion(nested.String(v, "name"))] = content
-			}
-		}
+		crd := manifests.ReadCRD(o.Object)
+		d.written[crd.Kind] = crd
 	}
 	return d
 }
@@ -51,7 +47,7 @@ func definitionsIn(objects []manifests.Object) *definitions {
 // of returns the schema of a kind and version. It returns nil if the manifests do not define it
 // or the schema allows unknown fields.
 func (d *definitions) of(gvk schema.GroupVersionKind) managedfields.TypeConverter {
-	content := d.written[gvk]
+	content := d.written[gvk.GroupKind()].Schema(gvk.Version)
 	if content == nil {
 		return nil
 	}

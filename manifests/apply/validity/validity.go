@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"encoding/base64"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -44,11 +43,7 @@ func Check(objects []manifests.Object, release string) []error {
 			wrong = cmp.Or(metadata(o), custom.check(o))
 		}
 		if wrong != "" {
-			faults = append(faults, &render.InputError{
-				File:    o.Origin.File,
-				Line:    o.Origin.Line,
-				Message: fmt.Sprintf("the API server refuses %s: %s", o.ID(), wrong),
-			})
+			faults = append(faults, render.ErrorAt(o.Origin, nil, "the API server refuses %s: %s", o.ID(), wrong))
 		}
 	}
 	return faults

@@ -1,8 +1,7 @@
 package images
 
 import (
-	"encoding/base64"
-	"encoding/json"
+	"fmt"
 	"maps"
 	"net/url"
 	"path"
@@ -62,16 +61,11 @@ func dataOf(secret manifests.Object) map[string][]byte {
 
 // add adds the credentials of a Secret. Invalid ones give no access on a node either.
 func (k keyring) add(data map[string][]byte) {
-	var config struct {
-		Auths map[string]struct{ Username, Password, Auth string }
+	logins, valid := manifests.RegistryLogins(data[configKey])
+	if !valid { // the older format has only the entries
+		logins, _ = manifests.RegistryLogins(fmt.Appendf(nil, `{"auths": %s}`, data[legacyKey]))
 	}
-	if json.Unmarshal(data[configKey], &config) != nil && json.Unmarshal(data[legacyKey], &config.Auths) != nil {
-		return
-	}
-	for address, entry := range sortedmap.All(config.Auths) {
-		if pair, err := base64.RawStdEncoding.DecodeString(strings.TrimRight(entry.Auth, "= \n")); err == nil && len(pair) > 0 {
-			entry.Username, entry.Password, _ = strings.Cut(string(pair), ":")
-		}
+	for address, entry := range sortedmap.All(logins) {
 		if key := keyOf(address); key != "" && entry.Username != "" && entry.Password != "" {
 			k.entries[key] = append(k.entries[key], auth.Credential{Username: entry.Username, Password: entry.Password})
 		}

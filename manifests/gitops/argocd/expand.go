@@ -110,7 +110,7 @@ type Expansion struct {
 	// Elsewhere is the other cluster that the Application deploys to; "" if it was not left out for
 	// this reason.
 	Elsewhere string
-	Warnings  []manifests.Warning
+	Warnings  []manifests.Problem
 }
 
 // UnitName returns the name of the unit of a definition.
@@ -180,7 +180,7 @@ type expansion struct {
 	app       application
 	objects   []manifests.Object
 	revisions []string
-	warnings  []manifests.Warning
+	warnings  []manifests.Problem
 	// leftToUser is true if a Job or hook waits for a manual sync.
 	leftToUser bool
 	hasWindow  bool

@@ -90,7 +90,7 @@ func advance(objects []manifests.Object) {
 		case index.Namespace:
 			namespaces[o.GetName()] = o.Rules
 		case index.CRD:
-			kinds[manifests.DefinedKind(o.Object)] = o.Rules
+			kinds[manifests.ReadCRD(o.Object).Kind] = o.Rules
 		}
 	}
 	for _, o := range objects {

@@ -97,7 +97,7 @@ type Chart struct {
 	IdleHooks []manifests.Object
 	// Summary is helm.Result.Chart.
 	Summary  []byte
-	Warnings []manifests.Warning
+	Warnings []manifests.Problem
 	// AsksForKinds is true if the result may depend on the kinds that the manifests install.
 	AsksForKinds bool
 	// CRDNames and MoreCRDs are the result of helm.Chart.CRDs, for a request with Unrendered.

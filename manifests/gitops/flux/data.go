@@ -44,7 +44,7 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 	case optional && !r.waitForOptional:
 		return nil, nil
 	}
-	return nil, &NotYetError{Optional: optional, Needs: id, Err: r.faultf(field,
+	return nil, &NotYetError{Needs: id, Err: r.faultf(field,
 		"needs %s, which is not in the repository: %w", id, manifests.NoBootstrapSecret)}
 }
 

@@ -90,9 +90,9 @@ func Ignored(files fs.FS) func(name string, isDir bool) bool {
 }
 
 // exposed adds the cause to the warnings about files that Flux would ignore by default.
-func (r *reader) exposed(warnings []manifests.Warning) {
+func (r *reader) exposed(warnings []manifests.Problem) {
 	for _, w := range warnings {
-		if w.Pitfall == manifests.FluxWillFail && sourceignore.NewDefaultMatcher(nil, nil).Match(strings.Split(w.Origin.File, "/"), false) {
+		if w.Rule == manifests.FluxWillFail && sourceignore.NewDefaultMatcher(nil, nil).Match(strings.Split(w.Origin.File, "/"), false) {
 			r.pitfallf(manifests.IgnoreListReplaced, w.Origin,
 				"Flux reads this file, because any pattern in a .sourceignore or in spec.ignore replaces its default list")
 		}

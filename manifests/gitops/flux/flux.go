@@ -189,7 +189,7 @@ type Expansion struct {
 	// Ownership lists the labels that name the owner of an object. Two renderings that differ only
 	// in them are equal.
 	Ownership []string
-	Warnings  []manifests.Warning
+	Warnings  []manifests.Problem
 	// AsksForKinds is true if the objects may depend on the kinds that the manifests install.
 	AsksForKinds bool
 }
@@ -220,7 +220,7 @@ func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, wa
 		x.Objects[i].Origin.Unit = r.unit
 	}
 	for i, w := range x.Warnings {
-		if w.Pitfall == manifests.FluxWillFail {
+		if w.Rule == manifests.FluxWillFail {
 			x.Warnings[i].Message = r.unit + ": " + w.Message
 		}
 	}
@@ -231,8 +231,6 @@ func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, wa
 // NotYetError means that an input is missing that another unit may still render.
 type NotYetError struct {
 	Err error
-	// Optional is true if the definition can be expanded without the input.
-	Optional bool
 	// LeftToTool is true if the input is not a bootstrap Secret, so that the tool itself may find it. If
 	// the manifests install the tool, the unit can be left to it.
 	LeftToTool bool
@@ -290,7 +288,7 @@ type reader struct {
 	state           State
 	waitForOptional bool
 	closed          bool // same as Expander.Closed
-	warnings        []manifests.Warning
+	warnings        []manifests.Problem
 	// redact lists the values from Secrets in the values of a chart.
 	redact []string
 }
@@ -311,8 +309,8 @@ func (r *reader) warnf(format string, args ...any) {
 	r.warnings = append(r.warnings, manifests.Warningf("%s: %s: %s", r.def.Origin, r.unit, fmt.Sprintf(format, args...)))
 }
 
-func (r *reader) pitfallf(p manifests.Pitfall, at manifests.Origin, format string, args ...any) {
-	r.warnings = append(r.warnings, p.Warningf(at, format, args...))
+func (r *reader) pitfallf(rule string, at manifests.Origin, format string, args ...any) {
+	r.warnings = append(r.warnings, manifests.Problemf(rule, at, format, args...))
 }
 
 // explained adds the definition to an error that does not name it yet.

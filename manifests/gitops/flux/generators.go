@@ -160,7 +160,7 @@ func (g generator) filled(names, values []string) []artifact {
 
 // ManagedNamespaces returns the namespaces that an ArtifactGenerator creates for its artifacts. If
 // its sources cannot be read, the definitions that use the artifacts report that.
-func (e *Expander) ManagedNamespaces(ctx context.Context, o manifests.Object, s State) (all []manifests.Object, _ []manifests.Warning) {
+func (e *Expander) ManagedNamespaces(ctx context.Context, o manifests.Object, s State) (all []manifests.Object, _ []manifests.Problem) {
 	g, err := generatorOf(o)
 	if err != nil || g.spec.ManagedNamespaces == nil {
 		return nil, nil

@@ -12,7 +12,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
-	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
@@ -112,7 +111,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 			Unit: r.unit, ReleaseName: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),
 			Flux: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3, NoDurations: r.NoDurations,
 			IncludeCRDs: spec.Install.CRDs != "Skip", SkipSchemaValidation: spec.Install.DisableSchemaValidation,
-			APIVersions: installed(r.state),
+			APIVersions: helm.APIVersionsOf(r.state.List(index.CRD)),
 		},
 		NoHooks:    spec.Install.DisableHooks,
 		Scopes:     render.DefinedScopes(r.state.List(index.CRD)),
@@ -181,18 +180,6 @@ func releaseName(def manifests.Object, spec helmReleaseSpec) string {
 	}
 	const digits = 12
 	return name[:releaseNameLength-1-digits] + "-" + text.Digest(name)[:digits]
-}
-
-// installed lists the kinds that the manifests define, in the format that templates use.
-func installed(s State) []string {
-	var all []string
-	for _, crd := range s.List(index.CRD) {
-		gk := manifests.DefinedKind(crd.Object)
-		for _, name := range kinds.ServedVersions(crd.Unstructured) {
-			all = append(all, gk.Group+"/"+name, gk.Group+"/"+name+"/"+gk.Kind)
-		}
-	}
-	return all
 }
 
 // postRendered applies spec.postRenderers in order.

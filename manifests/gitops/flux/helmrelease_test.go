@@ -10,7 +10,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 const (
@@ -204,7 +203,7 @@ func TestFaultsOfPostRenderers(t *testing.T) {
 	} {
 		e.Charts = &charts{chart: &Chart{Objects: []manifests.Object{{Unstructured: u, Origin: manifests.Origin{File: "chart/t.yaml", Line: 3}}}}}
 		_, err := expand(t, e, hr(chart, "postRenderers: [{kustomize: {patches: [{target: {kind: ConfigMap}, patch: '["+patch+"]'}]}}]")+repository)
-		var input *render.InputError
+		var input *manifests.Problem
 		if err == nil || !strings.HasPrefix(err.Error(), "s/k.yaml:1: HelmRelease flux-system/app: "+want) || errors.As(err, &input) {
 			t.Errorf("%s: %v, want %q and no place but that of the HelmRelease", patch, err, want)
 		}

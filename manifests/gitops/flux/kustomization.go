@@ -74,7 +74,7 @@ func (e *Expander) kustomization(ctx context.Context, r *reader) (*Expansion, er
 // rendered adds the field that caused an error, unless the error has its own location.
 func (r *reader) rendered(path string, err error) error {
 	var missing *render.MissingPathError
-	var input *render.InputError
+	var input *manifests.Problem
 	switch {
 	case errors.As(err, new(*DefinitionError)):
 		return err

@@ -172,12 +172,12 @@ func TestPostBuild(t *testing.T) {
 	fails(t, expander(repo), ks("path: app", "postBuild: {substituteFrom: [{kind: Pod, name: x}]}"), "has kind \"Pod\"; use ConfigMap or Secret")
 	err := fails(t, expander(repo), ks("path: app", "postBuild: {substituteFrom: [{kind: Secret, name: none}]}")+configs,
 		"spec.postBuild.substituteFrom[0] needs Secret flux-system/none", "add it to spec.bootstrapSecrets of the plan")
-	if missing := (*NotYetError)(nil); !errors.As(err, &missing) || missing.Optional || missing.LeftToTool {
+	if missing := (*NotYetError)(nil); !errors.As(err, &missing) || missing.LeftToTool {
 		t.Errorf("error %#v", err)
 	}
 	w := parsed(t, ks("path: app", "postBuild: {substituteFrom: [{kind: Secret, name: none, optional: true}]}"))
 	_, err = expander(repo).Expand(context.Background(), w[0], w[1:], true)
-	if missing := (*NotYetError)(nil); !errors.As(err, &missing) || !missing.Optional {
+	if missing := (*NotYetError)(nil); !errors.As(err, &missing) {
 		t.Errorf("with waitForOptional: %v", err)
 	}
 }

@@ -56,7 +56,7 @@ func (r *reader) readyBy(field, expr string, on manifests.ID) error {
 	dep, ok := r.state.Get(on)
 	if !ok {
 		if r.waitForOptional {
-			return &NotYetError{Optional: true, Err: r.faultf(field, "refers to %s, which is not in the repository", on)}
+			return r.notYetf(field, "refers to %s, which is not in the repository", on)
 		}
 		return nil // the code that orders the units reports the missing one
 	}

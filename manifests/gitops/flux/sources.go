@@ -90,7 +90,7 @@ func (e *Expander) gitRepository(ctx context.Context, r *reader, field string, i
 			return nil, missing(r, field, id)
 		}
 		if r.waitForOptional {
-			return nil, &NotYetError{Optional: true, Err: missing(r, field, id)}
+			return nil, &NotYetError{Err: missing(r, field, id)}
 		}
 		return e.own(r, gitSpec{}, id)
 	}

@@ -216,7 +216,7 @@ func (c *Chart) ReadFile(name string) ([]byte, error) {
 			return slices.Clone(f.Data), nil
 		}
 	}
-	return nil, fmt.Errorf("%s has no file %q: %w", c, printable(name), errNoFile)
+	return nil, fmt.Errorf("%s has no file %q: %w; check the name", c, printable(name), fs.ErrNotExist)
 }
 
 // Glob returns the chart's files that match a pattern, sorted. ** matches any number of
@@ -231,14 +231,6 @@ func (c *Chart) Glob(pattern string) []string {
 	slices.Sort(names)
 	return names
 }
-
-// errNoFile matches fs.ErrNotExist.
-var errNoFile error = noFileError{}
-
-type noFileError struct{}
-
-func (noFileError) Error() string        { return "check the name" }
-func (noFileError) Is(target error) bool { return target == fs.ErrNotExist }
 
 // WithValues returns the chart with another values.yaml.
 func (c *Chart) WithValues(text []byte) *Chart {

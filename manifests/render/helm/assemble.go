@@ -110,7 +110,7 @@ func (j *job) documents(file, text string, result *Result) ([]manifests.Object, 
 		LastKeyWins: true, GeneratedNames: j.Hooks == HooksOfSync,
 		ForArgoCD: j.Command, PostRendered: j.Flux != "" || j.Unplaced, RawHooks: j.Flux == NoHooks,
 	})
-	var fault *render.InputError
+	var fault *manifests.Problem
 	if errors.As(err, &fault) {
 		message := fault.Message
 		if fault.Line > 0 {
@@ -122,7 +122,7 @@ func (j *job) documents(file, text string, result *Result) ([]manifests.Object, 
 		return nil, err
 	}
 	for _, w := range warnings {
-		if w.Pitfall == "" {
+		if w.Rule == "" {
 			result.Warnings = append(result.Warnings, manifests.Warningf("in the output, %s", w))
 		} else if j.PostRender == nil { // else the post-renderer fixes the object or fails
 			result.Warnings = append(result.Warnings, w)

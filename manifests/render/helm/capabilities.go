@@ -10,7 +10,6 @@ import (
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	objectindex "github.com/refloat-dev/refloat/manifests/index"
@@ -76,15 +75,12 @@ func appendVersions(all []string, gk schema.GroupKind, version string) []string 
 func APIVersionsOf(objects []manifests.Object) []string {
 	var all []string
 	for _, o := range objects {
-		defined := manifests.DefinedKind(o.Object)
-		if o.GroupKind() != objectindex.CRD || defined.Kind == "" {
+		if o.GroupKind() != objectindex.CRD {
 			continue
 		}
-		for _, m := range nested.Maps(o.Object, "spec", "versions") {
-			name := nested.String(m, "name")
-			if served, isBool := m["served"].(bool); name != "" && (served || !isBool) {
-				all = appendVersions(all, defined, name)
-			}
+		crd := manifests.ReadCRD(o.Object)
+		for _, version := range crd.Served {
+			all = appendVersions(all, crd.Kind, version)
 		}
 	}
 	return text.Distinct(all)

@@ -64,12 +64,12 @@ func (j *job) postRendered(ctx context.Context, objects []manifests.Object, resu
 }
 
 // duplicates warns about objects that the post-renderer of Flux gets twice.
-func (j *job) duplicates(objects []manifests.Object) (warnings []manifests.Warning) {
+func (j *job) duplicates(objects []manifests.Object) (warnings []manifests.Problem) {
 	seen := map[manifests.ID]bool{}
 	for _, o := range objects {
 		id := o.ID()
 		if seen[id] && j.Flux != "" {
-			warnings = append(warnings, manifests.FluxWillFail.Warningf(o.Origin,
+			warnings = append(warnings, manifests.Problemf(manifests.FluxWillFail, o.Origin,
 				"Flux will fail to install it, because the chart renders %s twice; if one is a hook, set spec.postRenderStrategy to separate", id))
 		}
 		seen[id] = true

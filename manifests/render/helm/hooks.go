@@ -76,13 +76,13 @@ func (j *job) hook(o manifests.Object) (rules *manifests.Rules, reason string) {
 }
 
 // onlyOnUpgrade returns a warning if a Job or pod that is left out would run in an upgrade.
-func onlyOnUpgrade(o manifests.Object) []manifests.Warning {
+func onlyOnUpgrade(o manifests.Object) []manifests.Problem {
 	text := annotationsOf(o)[hookAnnotation]
 	upgrades := slices.ContainsFunc(words(text), func(event string) bool { return strings.HasSuffix(event, "-upgrade") })
 	if !upgrades || unknownHook(text) || o.GetKind() != "Job" && o.GetKind() != "Pod" {
 		return nil
 	}
-	return []manifests.Warning{manifests.UpgradeHook.Warningf(o.Origin, "%s runs only on upgrades, so a rebuild skips it", o.ID())}
+	return []manifests.Problem{manifests.Problemf(manifests.UpgradeHook, o.Origin, "%s runs only on upgrades, so a rebuild skips it", o.ID())}
 }
 
 // idleHook returns an object that is left out as a hook of a release, unless Helm ignores it.

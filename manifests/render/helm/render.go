@@ -102,7 +102,7 @@ type Result struct {
 	// ReadsClock is true if a template asked for the time, even if a second rendering is the same.
 	ReadsClock bool `json:"-"`
 	// Warnings are messages for users, in a fixed order.
-	Warnings []manifests.Warning `json:"warnings,omitempty"`
+	Warnings []manifests.Problem `json:"warnings,omitempty"`
 }
 
 // LeftOut is a rendered object that is not included.
@@ -113,7 +113,7 @@ type LeftOut struct {
 }
 
 // Render returns the objects of a release. Errors about content are *TemplateError, *ValuesError,
-// *InvalidError, *render.InputError, or wrap ErrLimit.
+// *InvalidError, *manifests.Problem, or wrap ErrLimit.
 func Render(ctx context.Context, req Request) (*Result, error) {
 	var hidden secrets
 	hidden.Add(req.Redact...)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/subprocess"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 var child subprocess.Function[task, answer]
@@ -38,13 +39,7 @@ type found struct{ File, Fault string }
 type answer struct {
 	Output map[string][]byte
 	Needs  *request
-	Fault  *fault
-}
-
-type fault struct {
-	File    string
-	Line    int
-	Message string
+	Fault  *manifests.Problem
 }
 
 // importer serves the files of a task.
@@ -133,7 +128,7 @@ func stream(result string) ([]byte, error) {
 }
 
 // located returns an error with its innermost location in the repository.
-func (t task) located(name string, err error) *fault {
+func (t task) located(name string, err error) *manifests.Problem {
 	const longest = 500
 	message, places := err.Error(), []ast.LocationRange{}
 	var static interface{ Loc() ast.LocationRange }
@@ -146,7 +141,7 @@ func (t task) located(name string, err error) *fault {
 		at := static.Loc()
 		message, places = strings.TrimSpace(strings.TrimPrefix(message, at.String())), append(places, at)
 	}
-	f := &fault{File: name, Message: "cannot be evaluated: " + text.Line(message, longest)}
+	f := &manifests.Problem{Origin: manifests.Origin{File: name}, Message: "cannot be evaluated: " + text.Line(message, longest)}
 	for _, at := range places {
 		if _, ours := t.Files[at.FileName]; ours && at.Begin.Line > 0 {
 			f.File, f.Line = at.FileName, at.Begin.Line

@@ -16,6 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/subprocess"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -49,13 +50,14 @@ const (
 )
 
 // Evaluate returns the objects of each file as a stream of JSON on one line. A file must result in an
-// object or a list of them. Errors about content are *render.InputError.
+// object or a list of them. Errors about content are *manifests.Problem.
 func Evaluate(ctx context.Context, files fs.FS, names []string, o Options) (map[string][]byte, error) {
 	if o.Limits == (subprocess.Limits{}) {
 		o.Limits = subprocess.Limits{CPU: time.Minute, Memory: 1 << 30, Answer: 64 << 20}
 	}
+	first := manifests.Origin{File: names[0]}
 	if len(o.Libraries) > mostLibraries {
-		return nil, &render.InputError{File: names[0], Message: fmt.Sprintf("directory.jsonnet.libs has more than %d entries", mostLibraries)}
+		return nil, render.ErrorAt(first, nil, "directory.jsonnet.libs has more than %d entries", mostLibraries)
 	}
 	c := &collector{
 		canceled: ctx.Err,
@@ -77,22 +79,20 @@ func Evaluate(ctx context.Context, files fs.FS, names []string, o Options) (map[
 		case err != nil:
 			return nil, stopped(names, o.Limits, err)
 		case a.Fault != nil:
-			return nil, &render.InputError{File: a.Fault.File, Line: a.Fault.Line, Message: a.Fault.Message}
+			return nil, a.Fault
 		case a.Needs == nil:
 			return a.Output, nil
 		}
 		limits.CPU -= used
 		c.add(*a.Needs)
 	}
-	return nil, &render.InputError{
-		File:    names[0],
-		Message: fmt.Sprintf("has more than %d imports with comments or escapes in them: write them as import 'FILE'", mostRounds),
-	}
+	return nil, render.ErrorAt(first, nil,
+		"has more than %d imports with comments or escapes in them: write them as import 'FILE'", mostRounds)
 }
 
 // stopped returns the error for an evaluation that did not finish.
 func stopped(names []string, limits subprocess.Limits, cause error) error {
-	fault := &render.InputError{File: names[0], Err: cause}
+	fault := &manifests.Problem{Origin: manifests.Origin{File: names[0]}, Err: cause}
 	if len(names) > 1 {
 		fault.Message = "together with the other Jsonnet files of its directory, it "
 	}

@@ -97,7 +97,7 @@ func clusterText(sources []template.Source) string {
 // only drills are warnings.
 func lintCluster(
 	ctx context.Context, snapshot *source.Snapshot, plan *v1beta1.RecoveryPlan, o gitops.Options,
-) (m *template.Manifests, faults []lint.Fault, warnings []string) {
+) (m *template.Manifests, faults []manifests.Problem, warnings []string) {
 	if plan == nil {
 		return nil, nil, nil
 	}
@@ -118,5 +118,5 @@ func lintCluster(
 		from = name.From
 	}
 	at := manifests.ParseOrigin(cmp.Or(from, plan.Spec.Cluster.Path))
-	return nil, []lint.Fault{{File: at.File, Line: at.Line, Message: strings.TrimPrefix(err.Error(), from+": ")}}, nil
+	return nil, []manifests.Problem{{Origin: at, Message: strings.TrimPrefix(err.Error(), from+": ")}}, nil
 }
