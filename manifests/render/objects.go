@@ -19,13 +19,17 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 )
 
-// objects decodes one document. It uses the same parser as kubectl, so that values such as yes and
-// 0644 have the same meaning.
+// objects decodes one document. If it has values such as yes and 0644, that takes the parser of kubectl or of
+// kustomize, so that they have the same meaning.
 func (r *renderer) objects(unit, file string, d document) ([]manifests.Object, error) {
 	if d.root.Kind != yaml.MappingNode {
 		return nil, inputErrorf(file, d.at(d.root), "is %s, not a Kubernetes object", kindOfNode(d.root))
 	}
 	i := item{unit: unit, file: file, line: d.at(d.root), node: d.root, doc: d, loose: d.forFlux}
+	if content, ok := simpleValue(d.root); ok && !d.json {
+		i.content = content.(map[string]any)
+		return r.expand(i)
+	}
 	if d.forFlux && !d.json {
 		i.content = decodeAsFlux(d)
 		if i.content != nil {
