@@ -4,6 +4,7 @@ package main
 import (
 	"context"
 	"io"
+	"log"
 	"os"
 	"os/signal"
 	"syscall"
@@ -22,6 +23,7 @@ func runProcess() int {
 	// A second interrupt ends the process immediately.
 	context.AfterFunc(ctx, stop)
 	env := cli.Env{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv}
+	log.SetOutput(io.Discard) // Helm and kustomize warn there, without a file and sometimes with a value
 	defer filterStderr()()
 	return execute(ctx, os.Args[1:], env)
 }

@@ -49,7 +49,7 @@ func render(t *testing.T, namespace, values string, apis ...string) (objects, er
 	if request.Values, err = helm.ParseValues("values", []byte(values)); err != nil {
 		t.Fatal(err)
 	}
-	result, err := helm.Render(t.Context(), request)
+	result, err := new(helm.Engine).Render(t.Context(), request)
 	if err != nil {
 		return nil, err
 	}

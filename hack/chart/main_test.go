@@ -23,7 +23,7 @@ func TestChartUsesTheImageOfItsVersion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rendered, err := helm.Render(t.Context(), helm.Request{Chart: chart, ReleaseName: "refloat", Namespace: "refloat-system", KubeVersion: "v1.36.3"})
+	rendered, err := new(helm.Engine).Render(t.Context(), helm.Request{Chart: chart, ReleaseName: "refloat", Namespace: "refloat-system", KubeVersion: "v1.36.3"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,6 +23,7 @@ func Setup(verbose bool) (logr.Logger, error) {
 	if err != nil {
 		return logr.Logger{}, fmt.Errorf("set up the log: %w", err)
 	}
+	zap.RedirectStdLog(z) // for the errors of HTTP servers
 	log := zapr.NewLogger(z)
 	ctrllog.SetLogger(log)
 	klog.SetLogger(log)

@@ -6,6 +6,7 @@ import (
 	"math"
 	"reflect"
 	"slices"
+	"strings"
 )
 
 // Value carries untyped data to a child with its exact Go types, because templates can tell them
@@ -27,7 +28,7 @@ var types = []reflect.Type{
 	reflect.TypeFor[[]string](), reflect.TypeFor[map[string]string](), reflect.TypeFor[[]map[string]any](),
 }
 
-// Pack returns the Value for data. It fails for types that decoded YAML or JSON does not have.
+// Pack returns the Value for data, which is the same for equal data. It fails for types that decoded YAML or JSON does not have.
 func Pack(data any) (Value, error) {
 	v := Value{Type: slices.Index(types, reflect.TypeOf(data))}
 	if v.Type < 0 {
@@ -52,8 +53,10 @@ func Pack(data any) (Value, error) {
 		}
 	case reflect.Map:
 		v.Nil = r.IsNil()
-		for key, item := range r.Seq2() {
-			v.Keys, items = append(v.Keys, key.String()), append(items, item.Interface())
+		keys := r.MapKeys()
+		slices.SortFunc(keys, func(a, b reflect.Value) int { return strings.Compare(a.String(), b.String()) })
+		for _, key := range keys {
+			v.Keys, items = append(v.Keys, key.String()), append(items, r.MapIndex(key).Interface())
 		}
 	}
 	v.Items = make([]Value, len(items))

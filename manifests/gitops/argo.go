@@ -54,9 +54,6 @@ type argoTool struct {
 type basis struct {
 	version string
 	scopes  map[schema.GroupKind]scope
-	// kinds are the kinds that a chart saw. asks is true if the chart looks at them.
-	kinds []string
-	asks  bool
 }
 
 // scope is the scope of a kind, if known.
@@ -220,9 +217,6 @@ func (t *argoTool) stale(id manifests.ID, s *state) string {
 		if was != (scope{namespaced, known}) {
 			return "the definition of " + gk.String()
 		}
-	}
-	if b.asks && !slices.Equal(b.kinds, t.kinds(unitName(id))) {
-		return "the list of installed kinds"
 	}
 	return ""
 }

@@ -21,8 +21,8 @@ type attempt struct {
 	origin  manifests.Origin
 	depth   int
 	turn    int
-	// kinds is the number of kinds that the manifests defined at that time.
-	kinds int
+	// conditions are those of its charts.
+	conditions []condition
 	// Exactly one of the following is set. Waiting attempts are retried.
 	declared *declaration
 	skipped  *skippedError

@@ -15,8 +15,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
@@ -24,8 +26,9 @@ import (
 type ChartOptions struct {
 	// CacheDir stores archives by digest; "" disables the cache.
 	CacheDir string
-	// Seen avoids downloads of files that are in CacheDir; it may be nil.
-	Seen *helm.Seen
+	// CacheOutput also stores the output of charts in CacheDir, unless a bootstrap Secret has values. It is for callers
+	// that apply nothing: in a run, a value can also be a password that another chart has generated.
+	CacheOutput bool
 	// Mirrors replace the repositories that the manifests name.
 	Mirrors []Mirror
 	// Pins are the charts of an earlier expansion. Refloat uses the same charts again, even if
@@ -55,12 +58,6 @@ type ChartPin struct {
 // pinKey identifies requests for the same chart.
 type pinKey struct{ repository, name, requested string }
 
-// fetchedKey is a request with its credentials.
-type fetchedKey struct {
-	pinKey
-	auth string
-}
-
 func (p ChartPin) key() pinKey { return pinKey{p.Repository, p.Name, p.Requested} }
 
 // Charts renders Helm charts for one expansion. It implements flux.Charts.
@@ -77,8 +74,16 @@ type Charts struct {
 	screen  *screening
 	asked   *exchanges
 
-	mu      sync.Mutex
-	fetched map[fetchedKey]*helm.Fetched
+	engine helm.Engine
+	// background has the work that was started in advance. downloads has a place for each download at a time.
+	background sync.WaitGroup
+	downloads  chan struct{}
+
+	mu sync.Mutex
+	// conditions are those of the charts that were rendered since the last call of takeConditions.
+	conditions []condition
+	// fetched has the download for each request, also one that failed.
+	fetched map[string]func() (*helm.Fetched, error)
 	taken   map[pinKey]ChartPin
 	given   map[releaseKey]FrozenRelease
 	frozen  map[releaseKey]FrozenRelease
@@ -86,11 +91,27 @@ type Charts struct {
 	ofPaths map[string]Handover
 }
 
+// condition reports whether a chart would render the same beside these CRDs of other units.
+type condition func(crds []manifests.Object) bool
+
+func (c *Charts) addCondition(holds condition) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.conditions = append(c.conditions, holds)
+}
+
+func (c *Charts) takeConditions() (all []condition) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	all, c.conditions = c.conditions, nil
+	return all
+}
+
 // NewCharts returns a renderer for one expansion. Create a new one for each expansion.
 func NewCharts(o ChartOptions) *Charts {
 	c := &Charts{
-		options: o, fetcher: &helm.Fetcher{CacheDir: o.CacheDir, Seen: o.Seen}, pins: map[pinKey]ChartPin{},
-		fetched: map[fetchedKey]*helm.Fetched{}, taken: map[pinKey]ChartPin{},
+		options: o, fetcher: &helm.Fetcher{CacheDir: o.CacheDir}, pins: map[pinKey]ChartPin{},
+		fetched: map[string]func() (*helm.Fetched, error){}, taken: map[pinKey]ChartPin{}, downloads: make(chan struct{}, parallelDownloads),
 		given: map[releaseKey]FrozenRelease{}, frozen: map[releaseKey]FrozenRelease{}, ofPaths: map[string]Handover{},
 	}
 	for _, f := range o.Frozen {
@@ -144,17 +165,19 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 			return nil, err
 		}
 	}
-	// A kind that is unknown now may become known when more is rendered.
-	unknown := false
 	r.Namespaced = func(gk schema.GroupKind) (namespaced, known bool) {
 		if namespaced, known = r.Scopes[gk]; !known {
 			namespaced, known = c.known[gk]
 		}
-		unknown = unknown || !known
+		if !known { // it may become known when more is rendered
+			c.addCondition(func(crds []manifests.Object) bool {
+				_, defined := render.DefinedScopes(crds)[gk]
+				return !defined
+			})
+		}
 		return namespaced, known
 	}
-	r.KubeVersion, r.APIVersions = c.options.KubeVersion, found.WithKnown(r.APIVersions, c.known)
-	r.Chart, r.Lookup, r.Twice = found, lookupOf(r), true
+	r.Chart, r.Lookup, r.KubeVersion = found, lookupOf(r), c.options.KubeVersion
 	result, err := c.renderOnce(ctx, r.Request)
 	if err != nil {
 		return nil, err
@@ -164,7 +187,6 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 		out.Warnings = append(out.Warnings, manifests.Problemf(manifests.FluxWillFail, manifests.Origin{File: cmp.Or(found.Dir, found.String())},
 			"Flux will fail to apply valuesFiles, because the chart has no values.yaml: add an empty one"))
 	}
-	out.AsksForKinds = unknown || found.Mentions("APIVersions")
 	return out, nil
 }
 
@@ -298,20 +320,35 @@ func (c *Charts) fetchOnce(ctx context.Context, ref helm.Ref) (*helm.Fetched, er
 	if ref.MediaType != "" && ref.MediaType != helm.LayerType {
 		want.requested += ", layer " + ref.MediaType
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
 	// A chart that one source read with its credentials must not be served to a source without
 	// them.
-	key := fetchedKey{want, sealOf("chart", map[string][]byte{
-		"username": []byte(ref.Auth.Username),
-		"password": []byte(ref.Auth.Password),
-		"token":    []byte(ref.Auth.BearerToken),
-		"key":      ref.Auth.ClientKey,
-		"pass":     []byte(fmt.Sprint(ref.PassCredentials)),
-	})}
-	if found := c.fetched[key]; found != nil {
-		return found, nil
+	key := text.Digest(fmt.Sprintf("%#v", ref))
+	c.mu.Lock()
+	download := c.fetched[key]
+	if download == nil {
+		download = sync.OnceValues(func() (*helm.Fetched, error) { return c.download(ctx, want, ref) })
+		c.fetched[key] = download
 	}
+	c.mu.Unlock()
+	if stageOf(ctx) == startsDownload {
+		c.background.Go(func() { _, _ = download() })
+		return nil, errStarted
+	}
+	got, err := download()
+	if err != nil || stageOf(ctx) != 0 {
+		return got, err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.taken[want] = ChartPin{
+		Repository: want.repository, Name: want.name, Requested: want.requested,
+		Version: got.Pinned.Version, Digest: got.Pinned.Digest, Manifest: got.Pinned.Manifest,
+	}
+	return got, nil
+}
+
+// download fetches the chart for a request from its mirror, or the one that is pinned.
+func (c *Charts) download(ctx context.Context, want pinKey, ref helm.Ref) (*helm.Fetched, error) {
 	if c.options.Offline {
 		return nil, &flux.SkippedError{Err: fmt.Errorf("needs chart %s of %s, which is %w",
 			strings.TrimSpace(want.name+" "+want.requested), want.repository, manifests.Offline)}
@@ -327,14 +364,11 @@ func (c *Charts) fetchOnce(ctx context.Context, ref helm.Ref) (*helm.Fetched, er
 		ref.Version, ref.Digest, ref.Manifest = pin.Version, pin.Digest, pin.Manifest
 	}
 	ref.InputName = fmt.Sprintf("chart %s of %s", strings.TrimSpace(want.name+" "+want.requested), want.repository)
+	c.downloads <- struct{}{} // each download ends with ctx
+	defer func() { <-c.downloads }()
 	got, err := c.fetcher.Fetch(ctx, ref)
 	if err != nil {
 		return nil, c.skipIfUnavailable(ctx, ref, err)
-	}
-	c.fetched[key] = got
-	c.taken[want] = ChartPin{
-		Repository: want.repository, Name: want.name, Requested: want.requested,
-		Version: got.Pinned.Version, Digest: got.Pinned.Digest, Manifest: got.Pinned.Manifest,
 	}
 	return got, nil
 }

@@ -2,6 +2,7 @@ package gitops
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -36,6 +37,9 @@ type driver struct {
 	attempt attempts
 	// times counts the expansions of each definition.
 	times map[manifests.ID]int
+	// stages says how far each definition was expanded in advance.
+	stages map[manifests.ID]stage
+	charts *Charts
 }
 
 func newDriver(snap *source.Snapshot, o Options, charts *Charts) *driver {
@@ -43,7 +47,7 @@ func newDriver(snap *source.Snapshot, o Options, charts *Charts) *driver {
 	inner.Decrypt, inner.DefaultNamespace, inner.PathNamespaces = nil, "", nil
 	d := &driver{
 		problems: &problems{lint: o.Mode == Lint}, options: o, state: newState(),
-		turns: make([]manifests.ID, 1), attempt: attempts{}, times: map[manifests.ID]int{},
+		turns: make([]manifests.ID, 1), attempt: attempts{}, times: map[manifests.ID]int{}, stages: map[manifests.ID]stage{}, charts: charts,
 		argo: newArgoTool(snap, o, inner, charts),
 	}
 	d.tools = toolset{fluxTool{Expander: &flux.Expander{
@@ -101,10 +105,12 @@ func (d *driver) round(ctx context.Context, waitForOptional bool) (progress bool
 	for _, t := range d.tools {
 		t.begin(d.state)
 	}
-	for _, id := range d.definitions() {
+	ids := d.definitions()
+	for i, id := range ids {
 		if ctx.Err() != nil {
 			return false, context.Cause(ctx)
 		}
+		d.lookAhead(ctx, ids[i:])
 		done, err := d.try(ctx, id, waitForOptional)
 		if err != nil {
 			return false, err
@@ -153,15 +159,17 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 	before := d.attempt[id]
 	changed := ""
 	if before != nil && before.waiting == nil && bytes.Equal(before.content, content) {
-		if changed = t.stale(id, d.state); changed == "" && !d.outdated(before) {
+		if changed = cmp.Or(t.stale(id, d.state), d.outdated(id, before)); changed == "" {
 			return false, nil
 		}
 	}
-	a := &attempt{content: content, origin: def.object.Origin, depth: 1 + d.depth(def.turn), kinds: len(d.state.scopes)}
+	a := &attempt{content: content, origin: def.object.Origin, depth: 1 + d.depth(def.turn)}
 	if err := d.bounded(id, a, changed); err != nil {
 		return false, err
 	}
+	d.charts.takeConditions() // those of the state paths, which are not rendered again
 	a.declared, err = t.expand(ctx, def.object, d.state, waitForOptional && !before.made())
+	a.conditions = d.charts.takeConditions()
 	switch err = d.lenient(err); {
 	case err == nil:
 	case errors.As(err, &a.waiting):
@@ -215,10 +223,17 @@ func withMirrors(err error) error {
 	return err
 }
 
-// outdated reports whether a chart was rendered before all kinds were known. Kinds are only added,
-// so this ends. It waits until nothing else is left to expand, so that it happens once.
-func (d *driver) outdated(a *attempt) bool {
-	return d.settled && a.declared != nil && a.declared.AsksForKinds && a.kinds != len(d.state.scopes)
+// outdated is like tool.stale for the kinds that charts have asked for. It waits until nothing else is left to expand,
+// so that a chart is rendered again only once.
+func (d *driver) outdated(id manifests.ID, a *attempt) string {
+	if !d.settled || len(a.conditions) == 0 {
+		return ""
+	}
+	crds := flux.OtherCRDs(d.state, unitName(id))
+	if slices.ContainsFunc(a.conditions, func(holds condition) bool { return !holds(crds) }) {
+		return "the list of installed kinds"
+	}
+	return ""
 }
 
 // depth returns the depth of the unit that was expanded in a turn; 0 for state paths.

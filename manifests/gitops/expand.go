@@ -259,6 +259,9 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	opened := &redact.Texts{}
 	o.Decrypt, o.Decryption = noting{o.Decrypt, opened}, notingFlux{o.Decryption, opened}
 	charts := o.newCharts()
+	defer charts.background.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
 	if o.Charts == nil {
 		o.Charts = charts
 	}
@@ -310,6 +313,10 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 func (o *Options) newCharts() *Charts {
 	charts := NewCharts(o.Helm)
 	charts.partial, charts.known, charts.values, charts.fetcher.Inputs = o.Mode.skips(), o.KnownKinds, o.PathValues, o.Inputs
+	hasSecrets := slices.ContainsFunc(o.BootstrapSecrets, func(s BootstrapSecret) bool { return len(s.Data) > 0 })
+	if o.Helm.CacheOutput && !hasSecrets {
+		charts.engine.CacheDir = o.Helm.CacheDir
+	}
 	if o.Screen == nil && o.Charts == nil && o.Git == nil && o.OCI == nil { // otherwise Reuse could not repeat the requests
 		charts.asked = &exchanges{}
 	}

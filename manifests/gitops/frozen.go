@@ -32,13 +32,30 @@ func (f FrozenRelease) key() releaseKey { return releaseKey{f.Unit, f.Namespace,
 // renderOnce renders a release, unless an earlier expansion of the same commit froze its result. If
 // a second rendering differs, it keeps the result for later expansions.
 func (c *Charts) renderOnce(ctx context.Context, req helm.Request) (*helm.Result, error) {
-	c.rendered.Store(true)
 	key := releaseKey{req.Unit, req.Namespace, req.ReleaseName, req.Chart.String()}
-	if f, ok := c.given[key]; ok {
-		c.keep(f)
-		return f.thaw()
+	given, isFrozen := c.given[key]
+	if !req.OnlyAPIVersions {
+		req.APIVersions = req.Chart.WithKnown(req.APIVersions, c.known)
 	}
-	result, err := helm.Render(ctx, req)
+	if stageOf(ctx) != 0 {
+		if stageOf(ctx) == startsTemplates && !isFrozen {
+			c.background.Go(c.engine.Start(ctx, req))
+		}
+		return nil, errStarted
+	}
+	c.rendered.Store(true)
+	if isFrozen {
+		c.keep(given)
+		return given.thaw()
+	}
+	result, err := c.engine.Render(ctx, req)
+	asked := helm.Asked{Given: req.APIVersions, All: req.Chart.Mentions("APIVersions")} // a chart can fail because a kind is missing
+	if err == nil {
+		asked = result.Asked
+	}
+	c.addCondition(func(crds []manifests.Object) bool {
+		return req.OnlyAPIVersions || asked.Holds(req.Chart.WithKnown(helm.APIVersionsOf(crds), c.known))
+	})
 	if err == nil && result.ReadsClock {
 		c.asked.note(unrepeatable{}, nil, func() any { return nil })
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -51,14 +52,12 @@ func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (*render.
 
 // template completes a request and renders it like the "helm template" that Argo CD bundles.
 func (r *argoRenderer) template(ctx context.Context, q helm.Request) (*render.Result, error) {
-	kinds := r.tool.kinds(r.unit)
-	r.tool.current.asks, r.tool.current.kinds = r.tool.current.asks || q.Chart.Mentions("APIVersions"), kinds
 	q.OnlyAPIVersions = len(q.APIVersions) > 0
 	if !q.OnlyAPIVersions {
-		q.APIVersions = q.Chart.WithKnown(kinds, r.charts.known)
+		q.APIVersions = helm.APIVersionsOf(flux.OtherCRDs(r.tool.state, r.unit))
 	}
 	q.KubeVersion = cmp.Or(q.KubeVersion, r.charts.options.KubeVersion)
-	q.Unit, q.Redact, q.Namespaced, q.Twice = r.unit, r.redact, r.tool.scope, true
+	q.Unit, q.Redact, q.Namespaced = r.unit, r.redact, r.tool.scope
 	q.Command, q.Hooks, q.Helm3 = true, helm.HooksOfSync, !r.tool.settings.Release.Has(releases.ArgoHelm4)
 	result, err := r.charts.renderOnce(ctx, q)
 	if err != nil {

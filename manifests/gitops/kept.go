@@ -47,12 +47,17 @@ func (e *exchanges) note(request any, err error, content func() any) {
 // fetch downloads a chart, or returns the pinned one.
 func (c *Charts) fetch(ctx context.Context, ref helm.Ref) (*helm.Fetched, error) {
 	got, err := c.fetchOnce(ctx, ref)
-	c.asked.note(ref, err, func() any { return got.Pinned })
+	if stageOf(ctx) == 0 {
+		c.asked.note(ref, err, func() any { return got.Pinned })
+	}
 	return got, err
 }
 
 // Fetch implements flux.Git.
 func (r *remotes) Fetch(ctx context.Context, q flux.GitRequest) (*source.Snapshot, error) {
+	if stageOf(ctx) != 0 { // the driver would wait for it, and after a failure once more
+		return nil, errStarted
+	}
 	got, err := r.fetchOnce(ctx, q)
 	r.asked.note(q, err, func() any { return append([]string{got.Commit}, got.Warnings...) })
 	return got, err
@@ -60,6 +65,9 @@ func (r *remotes) Fetch(ctx context.Context, q flux.GitRequest) (*source.Snapsho
 
 // Pull implements flux.OCI.
 func (r *remotes) Pull(ctx context.Context, q flux.OCIReference) (*flux.OCIArtifact, error) {
+	if stageOf(ctx) != 0 { // the driver would wait for it, and after a failure once more
+		return nil, errStarted
+	}
 	got, err := r.pullOnce(ctx, q)
 	r.asked.note(q, err, func() any { return got.Digest })
 	return got, err

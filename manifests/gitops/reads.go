@@ -41,8 +41,8 @@ func (r *reads) Get(id manifests.ID) (manifests.Object, bool) {
 	return o, ok
 }
 
-// List implements flux.State. It does not record CRDs, because definitions that need the installed
-// kinds set AsksForKinds.
+// List implements flux.State. It does not record CRDs, because the conditions of an attempt
+// say which of them matter.
 func (r *reads) List(gk schema.GroupKind) []manifests.Object {
 	all := r.state.List(gk)
 	if gk != index.CRD {

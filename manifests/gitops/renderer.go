@@ -10,9 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
-	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/render/jsonnet"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
@@ -164,15 +162,4 @@ func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest)
 		return nil, err
 	}
 	return r.rendered(q.Tree, result), nil
-}
-
-// kinds returns the kinds that other units install, in the format that charts see.
-func (t *argoTool) kinds(unit string) []string {
-	var others []manifests.Object
-	for _, o := range t.state.List(index.CRD) {
-		if o.Origin.Unit != unit {
-			others = append(others, o)
-		}
-	}
-	return helm.APIVersionsOf(others)
 }

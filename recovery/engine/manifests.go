@@ -69,7 +69,6 @@ func New(o Options) Engine {
 		Options:  o,
 		shared:   newSharing(),
 		kept:     newKeeping(mostKept),
-		seen:     helm.NewSeen(),
 		git:      source.NewMemory(),
 		pool:     packed.NewPool(),
 		verdicts: newVerdicts(),
@@ -82,7 +81,6 @@ type engine struct {
 	kept   *memo.Cache[sharedKey, *gitops.Kept]
 	git    *source.Memory
 	pool   *packed.Pool
-	seen   *helm.Seen
 	verdicts
 }
 
@@ -251,7 +249,7 @@ func renderDirectories(
 // expandOptions returns what is known about the cluster before the workloads are applied.
 func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *inputs.Set) gitops.Options {
 	helm := gitops.ChartOptions{
-		Mirrors: request.Mirrors, Pins: request.Charts, Frozen: request.Frozen, KubeVersion: kubernetes, Offline: e.Offline, Seen: e.seen,
+		Mirrors: request.Mirrors, Pins: request.Charts, Frozen: request.Frozen, KubeVersion: kubernetes, Offline: e.Offline,
 	}
 	if e.CacheDir != "" {
 		// Namespace names contain no dot, so this path is not a namespace's commit cache.

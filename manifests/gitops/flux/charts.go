@@ -98,8 +98,6 @@ type Chart struct {
 	// Summary is helm.Result.Chart.
 	Summary  []byte
 	Warnings []manifests.Problem
-	// AsksForKinds is true if the result may depend on the kinds that the manifests install.
-	AsksForKinds bool
 	// CRDNames and MoreCRDs are the result of helm.Chart.CRDs, for a request with Unrendered.
 	CRDNames []string
 	MoreCRDs bool

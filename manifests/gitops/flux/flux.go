@@ -190,8 +190,6 @@ type Expansion struct {
 	// in them are equal.
 	Ownership []string
 	Warnings  []manifests.Problem
-	// AsksForKinds is true if the objects may depend on the kinds that the manifests install.
-	AsksForKinds bool
 }
 
 // Expand renders one definition. If waitForOptional is true, it waits for optional input that another unit

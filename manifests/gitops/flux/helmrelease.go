@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -111,7 +112,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 			Unit: r.unit, ReleaseName: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),
 			Flux: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3, NoDurations: r.NoDurations,
 			IncludeCRDs: spec.Install.CRDs != "Skip", SkipSchemaValidation: spec.Install.DisableSchemaValidation,
-			APIVersions: helm.APIVersionsOf(r.state.List(index.CRD)),
+			APIVersions: helm.APIVersionsOf(OtherCRDs(r.state, r.unit)),
 		},
 		NoHooks:    spec.Install.DisableHooks,
 		Scopes:     render.DefinedScopes(r.state.List(index.CRD)),
@@ -182,6 +183,12 @@ func releaseName(def manifests.Object, spec helmReleaseSpec) string {
 	return name[:releaseNameLength-1-digits] + "-" + text.Digest(name)[:digits]
 }
 
+// OtherCRDs returns the CRDs of all units but one. An installation does not find those of its own templates, and many
+// charts render a CRD only if it is missing.
+func OtherCRDs(s State, unit string) []manifests.Object {
+	return slices.DeleteFunc(s.List(index.CRD), func(o manifests.Object) bool { return o.Origin.Unit == unit })
+}
+
 // postRendered applies spec.postRenderers in order.
 func (e *Expander) postRendered(
 	ctx context.Context,
@@ -231,11 +238,10 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 		return nil, err
 	}
 	x := &Expansion{
-		Objects:      all,
-		Namespace:    request.Namespace,
-		Ownership:    ownership(helmGroup),
-		Warnings:     chart.Warnings,
-		AsksForKinds: chart.AsksForKinds,
+		Objects:   all,
+		Namespace: request.Namespace,
+		Ownership: ownership(helmGroup),
+		Warnings:  chart.Warnings,
 	}
 	var err error
 	if x.Unit.After, err = r.after(index.HelmRelease, spec.DependsOn); err != nil {

@@ -139,7 +139,6 @@ func (c *Chart) identify() error {
 
 // load returns the chart in Helm's format. Helm modifies it, so each rendering needs its own.
 func (c *Chart) load() (loaded *helmchart.Chart, err error) {
-	discreetly()
 	defer func() {
 		if p := recover(); p != nil {
 			loaded, err = nil, invalidf("%s cannot be read: %s", c, defect.Words(p))

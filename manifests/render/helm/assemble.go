@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	helmchart "helm.sh/helm/v4/pkg/chart/v2"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/sortedmap"
@@ -17,29 +18,46 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
-// assemble decodes the output of the engine to objects.
-func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
-	result := &Result{Warnings: manifests.Warnings(out.Warnings...), ReadsClock: out.Clock, Chart: out.Summary}
-	definitions, err := j.definitions(out, result)
+// result decodes both runs of the templates, and compares them.
+func (j *job) result(ctx context.Context, o outcome) (*Result, error) {
+	if o.err != nil {
+		return nil, o.err
+	}
+	result := &Result{Warnings: manifests.Warnings(o.Warnings...), Asked: o.Asked, ReadsClock: o.Clock, Chart: o.Summary}
+	definitions, err := j.definitions(o.CRDs, result)
 	if err != nil {
 		return nil, err
 	}
+	if err := j.assemble(ctx, o.Templates, definitions, result); err != nil || o.later == nil {
+		return result, err
+	}
+	second := &Result{}
+	if err := j.assemble(ctx, o.later.Templates, definitions, second); err != nil {
+		return nil, fmt.Errorf("%s cannot be rendered a second time: %w", j.Chart, err)
+	}
+	result.NonDeterministic = Differences(result.Objects[result.Definitions:], second.Objects[second.Definitions:])
+	return result, nil
+}
+
+// assemble decodes the output of the templates, and adds its objects to the result.
+func (j *job) assemble(ctx context.Context, templates map[string]string, definitions []manifests.Object, result *Result) error {
 	var all []manifests.Object
-	for name, text := range sortedmap.All(out.Templates) {
+	for name, text := range sortedmap.All(templates) {
 		if ctx.Err() != nil {
-			return nil, j.stopped(context.Cause(ctx))
+			return j.stopped(context.Cause(ctx))
 		}
 		if strings.HasSuffix(name, "NOTES.txt") || strings.TrimSpace(text) == "" {
 			continue
 		}
 		objects, err := j.documents(j.where(name), text, result)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		all = append(all, objects...)
 	}
-	if all, err = j.postRendered(ctx, all, result); err != nil {
-		return nil, err
+	all, err := j.postRendered(ctx, all, result)
+	if err != nil {
+		return err
 	}
 	for _, o := range all {
 		var reason string
@@ -59,22 +77,22 @@ func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
 	}
 	if j.IncludeCRDs {
 		result.Definitions = len(definitions)
-		result.Objects = append(definitions, result.Objects...)
+		result.Objects = slices.Concat(definitions, result.Objects)
 	}
 	result.Warnings = append(result.Warnings, manifests.Warnings(j.namespaces(result.Objects, definitions)...)...)
 	result.Warnings = manifests.SortedWarnings(result.Warnings)
 	for i, w := range result.Warnings {
 		result.Warnings[i] = w.Scrubbed(j.hidden.clean)
 	}
-	return result, nil
+	return nil
 }
 
 // definitions returns the objects of the crds directories. They are read even if they are not
 // included, because they contain the scope of kinds.
-func (j *job) definitions(out *output, result *Result) ([]manifests.Object, error) {
+func (j *job) definitions(crds []helmchart.CRD, result *Result) ([]manifests.Object, error) {
 	var all []manifests.Object
 	seen := map[manifests.ID]bool{}
-	for _, crd := range out.CRDs {
+	for _, crd := range crds {
 		objects, warnings, err := render.Documents(j.Unit, j.where(crd.Filename), crd.File.Data, render.DocumentOptions{LastKeyWins: true})
 		if err != nil {
 			return nil, err

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"time"
 
 	ocidigest "github.com/opencontainers/go-digest"
@@ -13,15 +14,15 @@ import (
 	"github.com/refloat-dev/refloat/internal/diskcache"
 )
 
-// cache stores archives in a directory, named by their digest. It checks the digest of each file
-// that it reads. If the cache cannot be read or written, the archive is downloaded again.
+// cache stores archives, indexes and the output of templates in a directory, named by their digest. It checks the
+// digest of each file that it reads. If the cache cannot be read or written, the work is done again.
 type cache struct {
 	dir  string
 	most int64
 }
 
 // archiveName matches only the files of the cache, because users can choose a directory that has others.
-var archiveName = regexp.MustCompile(`^[0-9a-f]{64}\.tgz$`)
+var archiveName = regexp.MustCompile(`^[0-9a-f]{64}\.(tgz|ref)$`)
 
 func (c cache) path(digest string) string {
 	return filepath.Join(c.dir, ocidigest.Digest(digest).Encoded()+".tgz")
@@ -40,13 +41,41 @@ func (c cache) get(digest string, limit int64) ([]byte, bool) {
 		_ = os.Remove(name) // damaged: the next request downloads it again
 		return nil, false
 	}
-	now := time.Now()
-	_ = os.Chtimes(name, now, now) // Trim removes the least recently used files first
+	touch(name)
 	return data, true
 }
 
+// touch marks a file as used, because Trim removes the least recently used files first.
+func touch(name string) { _ = os.Chtimes(name, time.Time{}, time.Now()) }
+
+// reference is the file that has the digest for a key, and a note.
+func (c cache) reference(key string) string {
+	return filepath.Join(c.dir, ocidigest.FromString(key).Encoded()+".ref")
+}
+
+// remember stores data under a key. It ignores errors, because a full disk must not fail a rebuild.
+func (c cache) remember(key, note string, data []byte) {
+	if digest := digestOf(data); c.dir != "" && c.put(digest, data) == nil {
+		_ = atomicfile.Write(c.reference(key), []byte(digest+" "+note), os.Rename)
+	}
+}
+
+// recall returns what remember got for a key; nothing if the cache lacks it.
+func (c cache) recall(key string, limit int64) (note string, data []byte) {
+	content, _ := diskcache.Read(c.reference(key), 2*longestETag)
+	digest, note, _ := strings.Cut(string(content), " ")
+	if ocidigest.Digest(digest).Validate() != nil {
+		return "", nil
+	}
+	if data, _ = c.get(digest, limit); data == nil {
+		return "", nil
+	}
+	touch(c.reference(key))
+	return note, data
+}
+
 func (c cache) put(digest string, data []byte) error {
-	if c.dir == "" || int64(len(data)) > c.most {
+	if _, stored := c.get(digest, c.most); stored || c.dir == "" || int64(len(data)) > c.most {
 		return nil
 	}
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {

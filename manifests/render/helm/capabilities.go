@@ -7,23 +7,21 @@ import (
 	"strings"
 
 	"helm.sh/helm/v4/pkg/chart/common"
-	helmchart "helm.sh/helm/v4/pkg/chart/v2"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	objectindex "github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
-	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // DefaultKubeVersion is used if a request sets no version. It is that of the sandbox.
 const DefaultKubeVersion = "v" + builtin.Release + ".3"
 
-// capabilities returns what templates see of the cluster: the stable built-in versions, those that
-// the caller adds, and those of the chart's own CRDs. Helm's default is only used with Command,
-// because it lists versions that clusters no longer serve.
-func (j *job) capabilities(crds []helmchart.CRD) (*common.Capabilities, error) {
+// capabilities returns what templates see of the cluster: the stable built-in versions, and those that
+// the caller adds. Helm's default is only used with Command, because it lists versions that clusters
+// no longer serve.
+func (j *job) capabilities() (*common.Capabilities, error) {
 	text := cmp.Or(j.KubeVersion, DefaultKubeVersion)
 	version, err := common.ParseKubeVersion(text)
 	if err != nil {
@@ -33,19 +31,12 @@ func (j *job) capabilities(crds []helmchart.CRD) (*common.Capabilities, error) {
 	caps.KubeVersion = *version
 	versions := append(builtinVersions(text), j.APIVersions...)
 	if j.OnlyAPIVersions {
-		versions, crds = slices.Clone(j.APIVersions), nil
+		versions = slices.Clone(j.APIVersions)
 	}
 	if j.Command {
 		versions = append(versions, caps.APIVersions...)
 	}
-	for _, crd := range crds {
-		objects, _, err := render.Documents("", crd.Filename, crd.File.Data, render.DocumentOptions{LastKeyWins: true})
-		if err == nil { // otherwise the error is reported when the file is rendered
-			versions = append(versions, APIVersionsOf(objects)...)
-		}
-	}
-	slices.Sort(versions)
-	caps.APIVersions = slices.Compact(versions)
+	caps.APIVersions = versions
 	return caps, nil
 }
 

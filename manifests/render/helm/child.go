@@ -27,11 +27,9 @@ type task struct {
 	Existing map[manifests.ID][]byte
 }
 
-// answer has the output of the engine or one error.
+// answer has the output of the engine, and at most one error. After an error, the output has only Missed and Asked.
 type answer struct {
 	Output output
-	// Missed is as in job.
-	Missed []manifests.ID
 
 	Template *TemplateError
 	Values   *ValuesError
@@ -40,32 +38,37 @@ type answer struct {
 	Limit bool
 }
 
-// inChild runs the templates in a child process.
-func (j *job) inChild(ctx context.Context) (*output, error) {
+// task returns the present input of the templates.
+func (j *job) task() (task, error) {
 	values, err := subprocess.Pack(j.Values)
 	if err != nil {
-		return nil, j.stopped(err)
+		return task{}, j.stopped(err)
 	}
-	t := task{Request: j.Request, Files: j.Chart.files, Values: values, Now: j.Now(), Existing: j.existing}
-	t.Request.Values, t.Request.Redact, t.Request.Limits = nil, nil, j.limits
+	r := j.Request
+	r.Values, r.Redact, r.Limits = nil, nil, j.limits
+	r.Namespaced, r.PostRender, r.Lookup, r.Now = nil, nil, nil, nil
+	return task{Request: r, Files: j.Chart.files, Values: values, Now: j.Now(), Existing: j.existing}, nil
+}
+
+// inChild runs the templates in a child process.
+func (j *job) inChild(ctx context.Context, t task) (output, error) {
 	// The answer also has the files of the crds directories.
 	limits := subprocess.Limits{CPU: j.limits.RenderTime, Memory: j.limits.Memory, Answer: j.limits.OutputBytes + j.limits.ExpandedBytes}
 	a, _, err := child.Call(ctx, limits, t)
-	j.missed = a.Missed
 	switch {
 	case err != nil:
-		return nil, j.stopped(err)
+		return output{Asked: Asked{Given: j.APIVersions, All: j.Chart.Mentions("APIVersions")}}, j.stopped(err)
 	case a.Template != nil:
 		if a.Limit {
 			a.Template.cause = ErrLimit
 		}
-		return nil, a.Template
+		return a.Output, a.Template
 	case a.Values != nil:
-		return nil, a.Values
+		return a.Output, a.Values
 	case a.Invalid != nil:
-		return nil, a.Invalid
+		return a.Output, a.Invalid
 	}
-	return &a.Output, nil
+	return a.Output, nil
 }
 
 // run is the side of the child process.
@@ -73,16 +76,22 @@ func (t task) run() answer {
 	j := &job{Request: t.Request, limits: t.Request.Limits, existing: t.Existing}
 	j.Values, _ = t.Values.Unpack().(map[string]any)
 	j.Chart.files = t.Files
-	var a answer
-	var err error
-	switch a.Output, err = j.templates(t.Now); {
+	a := answer{Output: output{Asked: Asked{Given: j.APIVersions}}}
+	err := j.templates(t.Now, &a.Output)
+	if a.Output.Asked.All || errors.As(err, new(*TemplateError)) { // a template may have needed the API versions as a list
+		a.Output = output{Asked: Asked{Given: j.APIVersions, All: true}}
+		err = j.templates(t.Now, &a.Output)
+	}
+	if err != nil {
+		a.Output = output{Asked: a.Output.Asked, Missed: a.Output.Missed}
+	}
+	switch {
 	case err == nil, errors.As(err, &a.Values):
 	case errors.As(err, &a.Template):
 		a.Limit = errors.Is(err, ErrLimit)
 	default:
 		a.Invalid = &InvalidError{Message: err.Error()}
 	}
-	a.Missed = j.missed
 	return a
 }
 

@@ -12,5 +12,5 @@
 //
 //	Fetch, FromFS   a reference or a directory       -> a Chart
 //	Values          files, inline, parameters        -> one map, in Helm's order
-//	Render          a Chart, values, capabilities    -> objects with rules, and what was left out
+//	Engine          a Chart, values, capabilities    -> objects with rules, and what was left out
 package helm

@@ -91,7 +91,7 @@ func TestErrorsNameTheLocation(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := Render(t.Context(), request(chartOf(t, test.files)))
+			_, err := new(Engine).Render(t.Context(), request(chartOf(t, test.files)))
 			if err == nil {
 				t.Fatal("it rendered")
 			}
@@ -117,7 +117,7 @@ func TestSchemaNamesChartAndField(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			req := request(chartOf(t, fixture(t, "strict")))
 			req.Values = test.values
-			_, err := Render(t.Context(), req)
+			_, err := new(Engine).Render(t.Context(), req)
 			var fault *ValuesError
 			if !errors.As(err, &fault) {
 				t.Fatalf("got %v", err)
@@ -163,7 +163,7 @@ func TestSecretsStayOutOfMessagesAndLogs(t *testing.T) {
 		req := request(chartOf(t, files))
 		req.Values = map[string]any{"password": canary, "other": map[string]any{"x": canary}}
 		req.Redact = []string{canary}
-		result, err := Render(t.Context(), req)
+		result, err := new(Engine).Render(t.Context(), req)
 		if err != nil && strings.Contains(err.Error(), canary) {
 			t.Errorf("%s: the error shows the secret: %v", name, err)
 		}
@@ -199,7 +199,7 @@ func TestLimitsEndARendering(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			req := request(chartOf(t, map[string]string{"templates/a.yaml": test.template}))
 			req.Limits = test.limits
-			_, err := Render(t.Context(), req)
+			_, err := new(Engine).Render(t.Context(), req)
 			if !errors.Is(err, ErrLimit) || Temporary(err) || len(err.Error()) > 500 {
 				t.Fatalf("got %v", err)
 			}
@@ -221,7 +221,7 @@ func TestCanceledRenderingEnds(t *testing.T) {
 	enough := errors.New("enough")
 	timer := time.AfterFunc(50*time.Millisecond, func() { cancel(enough) })
 	defer timer.Stop()
-	_, err := Render(ctx, request(chartOf(t, map[string]string{"templates/a.yaml": `{{ range 100000000 }}{{ end }}`})))
+	_, err := new(Engine).Render(ctx, request(chartOf(t, map[string]string{"templates/a.yaml": `{{ range 100000000 }}{{ end }}`})))
 	if !errors.Is(err, enough) {
 		t.Fatalf("got %v", err)
 	}
@@ -230,7 +230,7 @@ func TestCanceledRenderingEnds(t *testing.T) {
 func TestOutputIsLimited(t *testing.T) {
 	req := request(chartOf(t, map[string]string{"templates/a.yaml": configMap + `data: {x: "{{ repeat 3000 "x" }}"}`}))
 	req.Limits = Limits{OutputBytes: 1000}
-	if _, err := Render(t.Context(), req); !errors.Is(err, ErrLimit) {
+	if _, err := new(Engine).Render(t.Context(), req); !errors.Is(err, ErrLimit) {
 		t.Fatalf("got %v", err)
 	}
 }
@@ -246,7 +246,7 @@ func TestNamesAreChecked(t *testing.T) {
 		req := request(chartOf(t, map[string]string{"templates/a.yaml": configMap}))
 		change(&req)
 		var invalid *InvalidError
-		if _, err := Render(t.Context(), req); !errors.As(err, &invalid) {
+		if _, err := new(Engine).Render(t.Context(), req); !errors.As(err, &invalid) {
 			t.Errorf("%+v: got %v", req.ReleaseName, err)
 		}
 	}

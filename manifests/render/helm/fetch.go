@@ -17,8 +17,6 @@ type Fetcher struct {
 	// CacheDir stores archives by digest; "" disables the cache.
 	CacheDir string
 	Limits   Limits
-	// Seen avoids downloads of files that are in CacheDir; it may be nil.
-	Seen *Seen
 	// Inputs records the archives and layers, or replays them; it may be nil.
 	Inputs *inputs.Set
 
@@ -58,9 +56,7 @@ func (f *Fetcher) Fetch(ctx context.Context, ref Ref) (*Fetched, error) {
 		return nil, fmt.Errorf("chart %s of %s: %w", printable(ref.Name), r.display, err)
 	}
 	f.keep(got)
-	return &Fetched{Chart: c, Pinned: Pinned{
-		Repository: r.display, Name: ref.Name, Version: c.Version, Digest: got.Digest, Manifest: got.Manifest, PlainHTTP: ref.PlainHTTP,
-	}}, nil
+	return &Fetched{Chart: c, Pinned: Pinned{Version: c.Version, Digest: got.Digest, Manifest: got.Manifest}}, nil
 }
 
 // read returns the archive of a chart or the layer of an artifact: from a replay, from the cache or from the server.

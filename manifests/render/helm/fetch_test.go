@@ -78,7 +78,7 @@ func TestPinReturnsTheSameChart(t *testing.T) {
 			t.Errorf("manifest %s is pinned", first.Pinned.Manifest)
 		}
 		versions(s, "1.1.0")
-		pin := pinnedRef(first.Pinned)
+		pin := pinnedRef(ref, first.Pinned)
 		asked := len(s.Requests())
 		again, err := f.Fetch(t.Context(), pin)
 		if err != nil {
@@ -105,7 +105,7 @@ func TestReplacedChartIsRejected(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.Add(charttest.Pack(map[string]string{"Chart.yaml": "apiVersion: v2\nname: demo\nversion: 1.0.0\ndescription: other\n"}))
-		pin := pinnedRef(first.Pinned)
+		pin := pinnedRef(ref, first.Pinned)
 		pin.Manifest = ""
 		_, err = (&Fetcher{}).Fetch(t.Context(), pin)
 		var digest *DigestError
@@ -130,7 +130,8 @@ func TestDamagedCacheIsReplaced(t *testing.T) {
 	s := charttest.New(t)
 	versions(s, "1.0.0")
 	f := &Fetcher{CacheDir: t.TempDir()}
-	first, err := f.Fetch(t.Context(), Ref{Repository: s.Repository(), Name: "demo"})
+	ref := Ref{Repository: s.Repository(), Name: "demo"}
+	first, err := f.Fetch(t.Context(), ref)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -138,7 +139,7 @@ func TestDamagedCacheIsReplaced(t *testing.T) {
 	if err := os.WriteFile(file, []byte("something else"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	again, err := f.Fetch(t.Context(), pinnedRef(first.Pinned))
+	again, err := f.Fetch(t.Context(), pinnedRef(ref, first.Pinned))
 	if err != nil || again.Pinned != first.Pinned {
 		t.Fatalf("got %+v, %v", again, err)
 	}
@@ -201,8 +202,8 @@ func TestCredentialsInAnAddressAreHidden(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got.Pinned.Repository != s.Repository() {
-		t.Errorf("the pin holds %s", got.Pinned.Repository)
+	if strings.Contains(fmt.Sprint(got.Pinned), "canary") {
+		t.Errorf("the pin is %+v", got.Pinned)
 	}
 	s.Answer(http.StatusNotFound)
 	_, err = (&Fetcher{}).Fetch(t.Context(), Ref{Repository: address + "?token=canary-token", Name: "demo"})
@@ -371,9 +372,7 @@ func TestTheIndexIsReadOnce(t *testing.T) {
 }
 
 // pinnedRef returns a reference to exactly the pinned chart.
-func pinnedRef(p Pinned) Ref {
-	return Ref{
-		Repository: p.Repository, Name: p.Name, Version: p.Version, Digest: p.Digest, Manifest: p.Manifest,
-		PlainHTTP: p.PlainHTTP,
-	}
+func pinnedRef(ref Ref, p Pinned) Ref {
+	ref.Version, ref.Digest, ref.Manifest = p.Version, p.Digest, p.Manifest
+	return ref
 }

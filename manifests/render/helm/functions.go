@@ -37,7 +37,7 @@ func (o *observations) functions(now time.Time) template.FuncMap {
 
 // observations record what a chart requested besides its values.
 type observations struct {
-	// existing and missed are as in job.
+	// existing is as in job, and missed as in output.
 	existing map[manifests.ID][]byte
 	missed   []manifests.ID
 	lookups  map[string]bool

@@ -125,7 +125,7 @@ func (r *address) archiveURL(e indexEntry) (*url.URL, error) {
 
 // index reads the repository's index once.
 func (f *Fetcher) index(ctx context.Context, r *address, c *client, limits Limits) (*index, error) {
-	key := r.url.String() + " " + r.ref.Auth.fingerprint()
+	key := fmt.Sprintf("%s %q", r.url, r.ref.Auth)
 	unlock, err := f.indexLocks.Lock(ctx, key)
 	if err != nil {
 		return nil, r.failed(ctx, err)

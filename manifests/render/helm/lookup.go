@@ -22,27 +22,28 @@ const maxLookupRounds = 4
 
 // withLookups renders the chart again for as long as it asks for more objects that exist. The child process cannot
 // ask for them while it renders.
-func (j *job) withLookups(ctx context.Context) (*Result, error) {
+func (e *Engine) withLookups(ctx context.Context, j *job) (*Result, error) {
 	for round := 1; ; round++ {
-		result, err := j.once(ctx)
+		o := e.outcomeOf(ctx, j)
+		result, err := j.result(ctx, o)
 		if err == nil {
 			// Many charts look up their own Secret, to keep a password. An installation does not find it.
-			j.missed = slices.DeleteFunc(j.missed, func(id manifests.ID) bool {
+			o.Missed = slices.DeleteFunc(o.Missed, func(id manifests.ID) bool {
 				return slices.ContainsFunc(result.Objects, func(o manifests.Object) bool { return o.ID() == id })
 			})
 		}
-		if round == maxLookupRounds || !j.findMissed() {
+		if round == maxLookupRounds || !j.find(o.Missed) {
 			return result, err
 		}
 	}
 }
 
-// findMissed reports whether an object exists that the last rendering did not find.
-func (j *job) findMissed() (found bool) {
+// find reports whether an object exists that the last rendering did not find.
+func (j *job) find(missed []manifests.ID) (found bool) {
 	if j.Lookup == nil {
 		return false
 	}
-	for _, id := range j.missed {
+	for _, id := range missed {
 		o, exists := j.Lookup(id)
 		if !exists {
 			continue

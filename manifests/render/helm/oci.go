@@ -62,15 +62,16 @@ func (f *Fetcher) fetchOCI(ctx context.Context, r *address, c *client, limits Li
 	}
 	// Docker Hub counts the download of a manifest as a pull, but not the HEAD request above.
 	at := fmt.Sprint(r.ociPath(), "@", desc.Digest, " ", r.ref.MediaType)
-	if _, kept := f.recall(r, at, limits.ArchiveBytes); kept != nil {
+	if _, kept := f.cache().recall(at, limits.ArchiveBytes); kept != nil {
 		return kept, desc.Digest.String(), nil
 	}
 	layer, err := r.layer(ctx, repo, desc, limits)
 	if err != nil {
 		return nil, "", err
 	}
-	f.remember(r, at, seenFile{digest: layer.Digest.String()})
-	data, err = r.blob(ctx, repo, layer)
+	if data, err = r.blob(ctx, repo, layer); err == nil {
+		f.cache().remember(at, "", data)
+	}
 	return data, desc.Digest.String(), err
 }
 

@@ -1,9 +1,6 @@
 package helm
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
-	"fmt"
 	"net/url"
 	"strings"
 
@@ -50,25 +47,13 @@ type Auth struct {
 	ClientCert, ClientKey []byte
 }
 
-// fingerprint identifies the credentials without storing them.
-func (a Auth) fingerprint() string {
-	h := sha256.New()
-	for _, part := range [][]byte{[]byte(a.Username), []byte(a.Password), []byte(a.BearerToken), a.CABundle, a.ClientCert, a.ClientKey} {
-		fmt.Fprintf(h, "%d:%s", len(part), part)
-	}
-	return hex.EncodeToString(h.Sum(nil))
-}
-
 // Pinned identifies a chart by its content. A run records it to get the same bytes again.
 type Pinned struct {
-	Repository string `json:"repository"`
-	Name       string `json:"name"`
-	Version    string `json:"version"`
+	Version string
 	// Digest is the digest of the archive, sha256:….
-	Digest string `json:"digest"`
+	Digest string
 	// Manifest is the digest of the OCI manifest; empty for HTTP repositories.
-	Manifest  string `json:"manifest,omitempty"`
-	PlainHTTP bool   `json:"plainHTTP,omitempty"`
+	Manifest string
 }
 
 // address is a checked Ref: its address without credentials, and the secrets that must not be

@@ -1,6 +1,7 @@
 package helm
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -75,9 +76,6 @@ type Request struct {
 	PostRender func(context.Context, []manifests.Object) ([]manifests.Object, error)
 	// Lookup returns the Secrets and ConfigMaps that the function lookup finds; nil for none.
 	Lookup func(manifests.ID) (Existing, bool)
-	// Twice renders a second time, with a later time for the templates, and records the
-	// differences. The objects are those of the first rendering.
-	Twice bool
 	// Now returns the time that templates see during one rendering; nil for the system clock.
 	Now func() time.Time
 	// Limits are the limits of the rendering. If all are 0, those with which the chart was read
@@ -99,6 +97,8 @@ type Result struct {
 	Chart json.RawMessage `json:"chart"`
 	// NonDeterministic lists the differences in a second rendering.
 	NonDeterministic []Finding `json:"nonDeterministic,omitempty"`
+	// Asked tells when the result is outdated by other API versions.
+	Asked Asked `json:"-"`
 	// ReadsClock is true if a template asked for the time, even if a second rendering is the same.
 	ReadsClock bool `json:"-"`
 	// Warnings are messages for users, in a fixed order.
@@ -112,48 +112,37 @@ type LeftOut struct {
 	Reason string           `json:"reason"`
 }
 
-// Render returns the objects of a release. Errors about content are *TemplateError, *ValuesError,
-// *InvalidError, *manifests.Problem, or wrap ErrLimit.
-func Render(ctx context.Context, req Request) (*Result, error) {
-	var hidden secrets
-	hidden.Add(req.Redact...)
-	j := &job{Request: req, limits: req.Limits.withDefaults(), hidden: hidden}
-	if req.Limits == (Limits{}) {
-		j.limits = req.Chart.limits.withDefaults()
-	}
-	if j.Now == nil {
-		j.Now = time.Now
-	}
+// Render returns the objects of a release. It runs the templates twice, the second time with a later clock. The objects
+// are those of the first run. Errors about content are *TemplateError, *ValuesError, *InvalidError,
+// *manifests.Problem, or wrap ErrLimit.
+func (e *Engine) Render(ctx context.Context, req Request) (*Result, error) {
+	j := newJob(req)
 	if err := j.check(); err != nil {
 		return nil, err
 	}
-	result, err := j.withLookups(ctx)
+	result, err := e.withLookups(ctx, j)
 	if err != nil {
 		return nil, j.shown(err)
-	}
-	if req.Twice {
-		again := *j
-		again.Now = func() time.Time { return j.Now().Add(later) }
-		second, err := again.once(ctx)
-		if err != nil {
-			return nil, j.shown(fmt.Errorf("%s cannot be rendered a second time: %w", req.Chart, err))
-		}
-		result.NonDeterministic = Differences(result.Objects, second.Objects)
 	}
 	return result, nil
 }
 
-// later is how far the clock moves for the second rendering. It changes every part of a date.
-const later = (365+31)*24*time.Hour + time.Hour + time.Minute + time.Second
+func newJob(req Request) *job {
+	j := &job{Request: req, limits: cmp.Or(req.Limits, req.Chart.limits).withDefaults()}
+	j.hidden.Add(req.Redact...)
+	if j.Now == nil {
+		j.Now = time.Now
+	}
+	return j
+}
 
 // job is the state of one call of Render.
 type job struct {
 	Request
 	limits Limits
 	hidden secrets
-	// existing has what lookup finds, as JSON. missed are the Secrets and ConfigMaps that it did not find.
+	// existing has what lookup finds, as JSON.
 	existing map[manifests.ID][]byte
-	missed   []manifests.ID
 }
 
 // longestName is Helm's limit for release names.
@@ -195,15 +184,6 @@ func (j *job) shown(err error) error {
 	return &InvalidError{Message: text}
 }
 
-// once renders the chart.
-func (j *job) once(ctx context.Context) (*Result, error) {
-	out, err := j.inChild(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return j.assemble(ctx, out)
-}
-
 // output is the output of the engine.
 type output struct {
 	// Templates are keyed by their full path: chart/templates/x.yaml, chart/charts/sub/….
@@ -211,37 +191,39 @@ type output struct {
 	CRDs      []helmchart.CRD
 	Warnings  []string
 	Clock     bool
+	Asked     Asked
+	// Missed are the Secrets and ConfigMaps that lookup did not find.
+	Missed []manifests.ID
 	// Summary is a chartSummary.
 	Summary []byte
 }
 
 // templates runs the engine. It has no limits of time and memory, so only the child process calls it.
-func (j *job) templates(now time.Time) (output, error) {
-	none := output{}
+func (j *job) templates(now time.Time, out *output) error {
 	c, err := j.Chart.load()
 	if err != nil {
-		return none, err
+		return err
 	}
 	j.versioned(c)
 	if err := complete(j.Chart, c); err != nil {
-		return none, err
+		return err
 	}
 	switch c.Metadata.Type {
 	case "", "application":
 	case "library":
-		return none, invalidf("%s is a library chart, which cannot be installed", j.Chart)
+		return invalidf("%s is a library chart, which cannot be installed", j.Chart)
 	default:
-		return none, invalidf("%s has the type %q, which is neither application nor library", j.Chart, printable(c.Metadata.Type))
+		return invalidf("%s has the type %q, which is neither application nor library", j.Chart, printable(c.Metadata.Type))
 	}
 	values, own := j.values(), copied(c.Values)
 	if err := helmutil.ProcessDependencies(c, values); err != nil {
-		return none, invalidf("%s: its dependencies cannot be processed: %s", j.Chart, printable(err.Error()))
+		return invalidf("%s: its dependencies cannot be processed: %s", j.Chart, printable(err.Error()))
 	}
 	observed := observations{existing: j.existing}
-	out := output{CRDs: c.CRDObjects()}
-	merged, err := j.merged(c, values, &out)
+	out.CRDs = c.CRDObjects()
+	merged, err := j.merged(c, values, out)
 	if err != nil {
-		return none, err
+		return err
 	}
 	out.Warnings = append(out.Warnings, j.idleNulls(own, merged)...)
 	e := engine.Engine{CustomTemplateFuncs: observed.functions(now)}
@@ -249,29 +231,29 @@ func (j *job) templates(now time.Time) (output, error) {
 		maps.Copy(e.CustomTemplateFuncs, durations())
 	}
 	out.Templates, err = e.Render(c, merged)
-	j.missed = observed.missed // also after an error, because a chart can fail without them
+	out.Missed = observed.missed // also after an error, because a chart can fail without them
 	if err != nil {
-		return none, j.failed(c, err)
+		return j.failed(c, err)
 	}
 	size := int64(0)
 	for _, text := range out.Templates {
 		size += int64(len(text))
 	}
 	if size > j.limits.OutputBytes {
-		return none, j.stopped(subprocess.ErrAnswer)
+		return j.stopped(subprocess.ErrAnswer)
 	}
 	out.Warnings, out.Clock = append(out.Warnings, observed.warnings(j.Chart.String())...), observed.clock
 	notes := out.Templates[path.Join(c.Name(), "templates", "NOTES.txt")]
 	if out.Summary, err = json.Marshal(chartSummary{Metadata: c.Metadata, Values: own, Notes: notes}); err != nil {
-		return none, invalidf("%s has default values that cannot be written as JSON", j.Chart)
+		return invalidf("%s has default values that cannot be written as JSON", j.Chart)
 	}
-	return out, nil
+	return nil
 }
 
 // merged returns what templates see: the values merged over those of the chart, the release and the
 // capabilities.
 func (j *job) merged(c *helmchart.Chart, values map[string]any, out *output) (common.Values, error) {
-	caps, err := j.capabilities(out.CRDs)
+	caps, err := j.capabilities()
 	if err != nil {
 		return nil, err
 	}
@@ -285,6 +267,11 @@ func (j *job) merged(c *helmchart.Chart, values map[string]any, out *output) (co
 		// The message of a mismatch would contain the value.
 		return nil, &ValuesError{Chart: j.Chart.String(), Faults: []string{"the values of a subchart must be a mapping"}}
 	}
+	own := out.CRDs
+	if j.OnlyAPIVersions {
+		own = nil
+	}
+	all["Capabilities"] = withOwnVersions(caps, own, &out.Asked)
 	if j.Helm3 {
 		valuesOfHelm3(c, values, all)
 	}

@@ -16,7 +16,7 @@ import (
 
 func rendered(t *testing.T, req Request) *Result {
 	t.Helper()
-	result, err := Render(t.Context(), req)
+	result, err := new(Engine).Render(t.Context(), req)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -223,14 +223,13 @@ func TestReleaseMetadataAndPostRender(t *testing.T) {
 		}
 	}
 	req.PostRender = func(context.Context, []manifests.Object) ([]manifests.Object, error) { return nil, errors.New("no") }
-	if _, err := Render(t.Context(), req); err == nil || !strings.Contains(err.Error(), "after rendering: no") {
+	if _, err := new(Engine).Render(t.Context(), req); err == nil || !strings.Contains(err.Error(), "after rendering: no") {
 		t.Errorf("got %v", err)
 	}
 }
 
 func TestNonDeterministicFieldsAreFound(t *testing.T) {
 	req := request(chartOf(t, fixture(t, "random")))
-	req.Twice = true
 	result := rendered(t, req)
 	got := map[string][]string{}
 	renamed := 0

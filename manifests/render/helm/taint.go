@@ -50,7 +50,7 @@ func Differences(first, second []manifests.Object) []Finding {
 
 // differing collects the pointers to the smallest parts that differ.
 func differing(at string, a, b any, found []string) []string {
-	if len(found) >= mostPaths {
+	if len(found) >= mostPaths || reflect.DeepEqual(a, b) {
 		return found
 	}
 	if m, ok := a.(map[string]any); ok {
@@ -78,8 +78,5 @@ func differing(at string, a, b any, found []string) []string {
 			return found
 		}
 	}
-	if !reflect.DeepEqual(a, b) {
-		found = append(found, at)
-	}
-	return found
+	return append(found, at)
 }

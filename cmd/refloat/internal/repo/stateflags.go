@@ -136,7 +136,7 @@ func (o *stateFlags) options() (gitops.Options, error) {
 	if o.offline {
 		return out, nil
 	}
-	out.Remotes = &gitops.RemoteOptions{Own: o.own}
+	out.Remotes, out.Helm.CacheOutput = &gitops.RemoteOptions{Own: o.own}, true
 	if dir, err := os.UserCacheDir(); err == nil { // CI jobs often have no HOME, and need no cache
 		out.Helm.CacheDir, out.Remotes.CacheDir = filepath.Join(dir, "refloat", "charts"), filepath.Join(dir, "refloat", "repositories")
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
+	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -32,19 +32,19 @@ func TestUnchangedFilesAreAskedForButNotDownloaded(t *testing.T) {
 		w.Write(body)
 	}))
 	defer server.Close()
-	dir, seen := t.TempDir(), NewSeen()
+	dir := t.TempDir()
 	for i, step := range []struct {
 		listed              string
 		requests, downloads int64
 	}{{"1.0.0", 2, 2}, {"1.0.0", 2, 0}, {"0.9.0", 1, 1}} {
 		listed.Store(step.listed)
-		_, err := (&Fetcher{CacheDir: dir, Seen: seen}).Fetch(t.Context(), Ref{Repository: server.URL, Name: "demo", Version: "1.0.0"})
+		_, err := (&Fetcher{CacheDir: dir}).Fetch(t.Context(), Ref{Repository: server.URL, Name: "demo", Version: "1.0.0"})
 		_, missing := errors.AsType[*NotFoundError](err)
 		if n, d := requests.Swap(0), downloads.Swap(0); n != step.requests || d != step.downloads || missing != (step.listed != "1.0.0") || err != nil && !missing {
 			t.Errorf("step %d: %d requests, %d downloads, error %v", i, n, d, err)
 		}
 	}
-	if files, _ := os.ReadDir(dir); len(files) != 2 {
+	if files, _ := filepath.Glob(filepath.Join(dir, "*.tgz")); len(files) != 2 {
 		t.Errorf("the cache has %d files, want the archive and the last index", len(files))
 	}
 }
@@ -52,10 +52,10 @@ func TestUnchangedFilesAreAskedForButNotDownloaded(t *testing.T) {
 func TestAnUnchangedOCIChartNeedsOneRequest(t *testing.T) {
 	s := charttest.New(t)
 	versions(s, "1.0.0")
-	dir, seen, before := t.TempDir(), NewSeen(), 0
+	dir, before := t.TempDir(), 0
 	for range 2 {
 		before = len(s.Requests())
-		if _, err := (&Fetcher{CacheDir: dir, Seen: seen}).Fetch(t.Context(), Ref{Repository: s.OCI(), Name: "demo", Version: "1.0.0", PlainHTTP: true}); err != nil {
+		if _, err := (&Fetcher{CacheDir: dir}).Fetch(t.Context(), Ref{Repository: s.OCI(), Name: "demo", Version: "1.0.0", PlainHTTP: true}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -1,0 +1,110 @@
+package helm
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/gob"
+	"fmt"
+	"maps"
+	"os"
+	"sync"
+	"time"
+
+	"github.com/refloat-dev/refloat/internal/release"
+)
+
+// Engine runs the templates of charts. It can start them before Render needs their output, and keep that on disk.
+// The zero value keeps nothing. It is safe for concurrent use.
+type Engine struct {
+	// CacheDir stores the output of charts that render the same each time; "" disables that. The output contains the
+	// values, so leave it empty if those may be secret.
+	CacheDir string
+
+	// started has a func() outcome for each task that Start has begun, until Render takes it.
+	started sync.Map
+}
+
+// outcome is the output of two runs of the templates, at different times.
+type outcome struct {
+	output
+	// later is nil if the second run gave the same text.
+	later *output
+	err   error
+}
+
+// Start returns a function that runs the templates of a request, so that a later Render of that request need not.
+// It calls none of the functions of the request, so it can run in another goroutine. Render reports its errors.
+func (e *Engine) Start(ctx context.Context, req Request) func() {
+	j := newJob(req)
+	t, err := j.task()
+	if err != nil {
+		return func() {}
+	}
+	run := sync.OnceValue(func() outcome { return e.run(ctx, j, t) })
+	e.started.Store(t.key(), run)
+	return func() { run() }
+}
+
+// outcomeOf takes the outcome from Start, if the kinds that have become known since then make no difference to it.
+func (e *Engine) outcomeOf(ctx context.Context, j *job) outcome {
+	t, err := j.task()
+	if err != nil {
+		return outcome{err: err}
+	}
+	if run, found := e.started.LoadAndDelete(t.key()); found {
+		if o := run.(func() outcome)(); o.Asked.Holds(j.APIVersions) {
+			return o
+		}
+	}
+	return e.run(ctx, j, t)
+}
+
+// later is how far the clock moves for the second run. It changes every part of a date.
+const later = (365+31)*24*time.Hour + time.Hour + time.Minute + time.Second
+
+// run returns the stored output of a task, or runs it twice.
+func (e *Engine) run(ctx context.Context, j *job, t task) (o outcome) {
+	files, key := cache{dir: e.CacheDir, most: maxCacheBytes}, fmt.Sprint(program(), t.key(), j.APIVersions)
+	if _, stored := files.recall(key, j.limits.OutputBytes); gob.NewDecoder(bytes.NewReader(stored)).Decode(&o.output) == nil {
+		return o
+	}
+	if o.output, o.err = j.inChild(ctx, t); o.err != nil {
+		return o
+	}
+	t.Now = t.Now.Add(later)
+	second, err := j.inChild(ctx, t)
+	switch {
+	case err != nil:
+		o.err = fmt.Errorf("%s cannot be rendered a second time: %w", j.Chart, err)
+	case !maps.Equal(o.Templates, second.Templates):
+		o.later = &second
+	case e.CacheDir != "" && !o.Clock:
+		var encoded bytes.Buffer
+		if gob.NewEncoder(&encoded).Encode(o.output) == nil {
+			files.remember(key, "", encoded.Bytes())
+		}
+	}
+	return o
+}
+
+// key identifies all that templates see, apart from the time and Request.APIVersions.
+func (t task) key() string {
+	sum := sha256.New()
+	for _, f := range t.Files {
+		fmt.Fprintf(sum, "%q %x\n", f.Name, sha256.Sum256(f.Data))
+	}
+	chart := t.Request.Chart
+	t.Files, t.Now, t.Request.Chart, t.Request.APIVersions = nil, time.Time{}, nil, nil
+	fmt.Fprintf(sum, "%s %#v", chart, t)
+	return string(sum.Sum(nil))
+}
+
+// program identifies the code that runs templates, and their time zone. Two builds from a checkout can have the same version.
+func program() string {
+	name, _ := os.Executable()
+	if file, err := os.Stat(name); err == nil {
+		name = fmt.Sprint(file.Size(), file.ModTime().UnixNano())
+	}
+	return fmt.Sprint(release.Version(), name, os.Getenv("TZ"))
+}
