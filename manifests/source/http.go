@@ -116,17 +116,14 @@ func (t *boundedTransport) RoundTrip(req *http.Request) (*http.Response, error) 
 	if err != nil {
 		return nil, err
 	}
-	if res.StatusCode < 200 || res.StatusCode > 299 {
-		res.Body = &struct {
-			io.Reader
-			io.Closer
-		}{io.LimitReader(res.Body, errorBodyBytes), res.Body}
-		return res, nil
+	body := io.LimitReader(res.Body, errorBodyBytes)
+	if res.StatusCode >= 200 && res.StatusCode <= 299 {
+		body = &boundedReader{ctx: req.Context(), r: res.Body, left: t.bytes, limit: t.bytes}
 	}
 	res.Body = &struct {
 		io.Reader
 		io.Closer
-	}{&boundedReader{ctx: req.Context(), r: res.Body, left: t.bytes, limit: t.bytes}, res.Body}
+	}{body, res.Body}
 	return res, nil
 }
 

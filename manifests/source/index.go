@@ -22,7 +22,7 @@ func indexPack(ctx context.Context, pack []byte, limits Limits) (*idxfile.Memory
 	}
 	x := &indexer{
 		writer: new(idxfile.Writer), limits: limits,
-		byOffset: map[int64][]delta{}, byHash: map[plumbing.Hash][]delta{}, bases: map[int64]plumbing.ObjectType{},
+		byOffset: map[int64][]delta{}, byHash: map[plumbing.Hash][]delta{},
 		random: packfile.NewScanner(newPackFile(ctx, pack)),
 	}
 	if err := x.scan(packfile.NewScanner(newPackFile(ctx, pack))); err != nil {
@@ -57,15 +57,20 @@ type delta struct {
 	crc    uint32
 }
 
+// base is a whole object, to which deltas may refer.
+type base struct {
+	offset int64
+	hash   plumbing.Hash
+	kind   plumbing.ObjectType
+}
+
 type indexer struct {
 	writer   *idxfile.Writer
 	limits   Limits
 	random   *packfile.Scanner // for reading objects again in any order
 	byOffset map[int64][]delta // offset of the base -> deltas
 	byHash   map[plumbing.Hash][]delta
-	order    []int64 // offsets of whole objects
-	bases    map[int64]plumbing.ObjectType
-	hashes   []plumbing.Hash // of order
+	bases    []base
 	deltas   int
 }
 
@@ -108,8 +113,7 @@ func (x *indexer) object(scanner *packfile.Scanner, header *packfile.ObjectHeade
 			return 0, err
 		}
 		hash := hasher.Sum()
-		x.order, x.hashes = append(x.order, header.Offset), append(x.hashes, hash)
-		x.bases[header.Offset] = header.Type
+		x.bases = append(x.bases, base{header.Offset, hash, header.Type})
 		x.writer.Add(hash, uint64(header.Offset), crc)
 		return header.Length, nil
 	}
@@ -130,15 +134,15 @@ func (x *indexer) object(scanner *packfile.Scanner, header *packfile.ObjectHeade
 
 // resolve applies every delta once, starting from the bases.
 func (x *indexer) resolve() error {
-	for i, offset := range x.order {
-		if len(x.byOffset[offset]) == 0 && len(x.byHash[x.hashes[i]]) == 0 {
+	for _, b := range x.bases {
+		if len(x.byOffset[b.offset]) == 0 && len(x.byHash[b.hash]) == 0 {
 			continue
 		}
-		content, err := x.inflate(offset)
+		content, err := x.inflate(b.offset)
 		if err != nil {
 			return err
 		}
-		if err := x.descend(offset, x.hashes[i], x.bases[offset], content, 0); err != nil {
+		if err := x.descend(b, content, 0); err != nil {
 			return err
 		}
 	}
@@ -151,13 +155,13 @@ func (x *indexer) resolve() error {
 // maxDeltaChain is the longest chain that Git writes.
 const maxDeltaChain = 4095
 
-func (x *indexer) descend(offset int64, hash plumbing.Hash, kind plumbing.ObjectType, content []byte, depth int) error {
+func (x *indexer) descend(b base, content []byte, depth int) error {
 	if depth > maxDeltaChain {
 		return fmt.Errorf("the pack is malformed: a chain of more than %d deltas", maxDeltaChain)
 	}
-	children := append(x.byOffset[offset], x.byHash[hash]...)
-	delete(x.byOffset, offset)
-	delete(x.byHash, hash)
+	children := append(x.byOffset[b.offset], x.byHash[b.hash]...)
+	delete(x.byOffset, b.offset)
+	delete(x.byHash, b.hash)
 	for _, d := range children {
 		difference, err := x.inflate(d.offset)
 		if err != nil {
@@ -168,9 +172,9 @@ func (x *indexer) descend(offset int64, hash plumbing.Hash, kind plumbing.Object
 			return fmt.Errorf("the pack is malformed: %w", err)
 		}
 		x.deltas--
-		child := plumbing.ComputeHash(kind, built)
+		child := plumbing.ComputeHash(b.kind, built)
 		x.writer.Add(child, uint64(d.offset), d.crc)
-		if err := x.descend(d.offset, child, kind, built, depth+1); err != nil {
+		if err := x.descend(base{d.offset, child, b.kind}, built, depth+1); err != nil {
 			return err
 		}
 	}

@@ -103,11 +103,17 @@ func fetchLocal(ctx context.Context, r *remote, want target, cached lookup, limi
 	if got.store != nil {
 		return got, nil
 	}
-	if got.pack, err = st.extract(ctx, commit, limits); err != nil {
-		return fetched{}, fmt.Errorf("repository %s, commit %s: %w", r.display, commit, err)
+	return r.packedAlone(ctx, st, got, limits)
+}
+
+// packedAlone gives a commit a pack and a store that contain only its own objects.
+func (r *remote) packedAlone(ctx context.Context, from *store, got fetched, limits Limits) (_ fetched, err error) {
+	got.pack, err = from.extract(ctx, got.commit, limits)
+	if err == nil {
+		got.store, err = openPack(ctx, got.pack, limits)
 	}
-	if got.store, err = openPack(ctx, got.pack, limits); err != nil {
-		return fetched{}, fmt.Errorf("repository %s, commit %s: %w", r.display, commit, err)
+	if err != nil {
+		return fetched{}, fmt.Errorf("repository %s, commit %s: %w", r.display, got.commit, err)
 	}
 	return got, nil
 }
@@ -132,22 +138,23 @@ func storeOf(repo *git.Repository) *store {
 }
 
 func (r *remote) openLocal() (*git.Repository, error) {
-	path := r.endpoint.Path
-	if info, err := os.Stat(path); err != nil {
-		reason := "cannot be opened"
-		if errors.Is(err, fs.ErrNotExist) {
-			reason = "the path does not exist"
-		}
-		return nil, &manifests.UnreachableError{URL: r.display, Reason: reason, Why: manifests.Absent}
-	} else if !info.IsDir() {
-		return nil, &manifests.UnreachableError{URL: r.display, Reason: "the path is not a directory", Why: manifests.Absent}
+	absent := func(reason string) error {
+		return &manifests.UnreachableError{URL: r.display, Reason: reason, Why: manifests.Absent}
 	}
-	repo, err := worktree.OpenRepository(path, deltaCacheBytes)
+	switch info, err := os.Stat(r.endpoint.Path); {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, absent("the path does not exist")
+	case err != nil:
+		return nil, absent("cannot be opened")
+	case !info.IsDir():
+		return nil, absent("the path is not a directory")
+	}
+	repo, err := worktree.OpenRepository(r.endpoint.Path, deltaCacheBytes)
 	if errors.Is(err, git.ErrRepositoryNotExists) {
-		return nil, &manifests.UnreachableError{URL: r.display, Reason: "the directory is not a Git repository", Why: manifests.Absent}
+		return nil, absent("the directory is not a Git repository")
 	}
 	if err != nil {
-		return nil, &manifests.UnreachableError{URL: r.display, Reason: err.Error(), Why: manifests.Absent}
+		return nil, absent(err.Error())
 	}
 	return repo, nil
 }

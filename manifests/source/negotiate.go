@@ -206,15 +206,7 @@ func (r *remote) fromHistory(ctx context.Context, want target, limits Limits) (f
 	if _, err := all.commit(want.commit); err != nil {
 		return fetched{}, &CommitNotFoundError{URL: r.display, Commit: want.commit.String()}
 	}
-	alone, err := all.extract(ctx, want.commit, limits)
-	if err != nil {
-		return fetched{}, fmt.Errorf("repository %s, commit %s: %w", r.display, want.commit, err)
-	}
-	st, err := openPack(ctx, alone, limits)
-	if err != nil {
-		return fetched{}, fmt.Errorf("repository %s, commit %s: %w", r.display, want.commit, err)
-	}
-	return fetched{commit: want.commit, ref: want.String(), pack: alone, store: st}, nil
+	return r.packedAlone(ctx, all, fetched{commit: want.commit, ref: want.String()}, limits)
 }
 
 // tips returns the objects that branches and tags point to, without duplicates and in a fixed

@@ -34,8 +34,8 @@ func (c packCache) folder() string {
 	return filepath.Join(c.dir, text.Digest(c.url)[:32])
 }
 
-func (c packCache) file(commit plumbing.Hash) string {
-	return filepath.Join(c.folder(), commit.String()+packSuffix)
+func (c packCache) file(commit plumbing.Hash, suffix string) string {
+	return filepath.Join(c.folder(), commit.String()+suffix)
 }
 
 // load returns the objects of a commit, or nil if it must be fetched. It verifies the hash of every
@@ -44,7 +44,7 @@ func (c packCache) load(ctx context.Context, commit plumbing.Hash, budget *budge
 	if c.dir == "" {
 		return nil
 	}
-	file := c.file(commit)
+	file := c.file(commit, packSuffix)
 	// The cache removes the least recently used packs first.
 	now := time.Now()
 	if os.Chtimes(file, now, now) == nil && c.memory != nil {
@@ -89,7 +89,7 @@ func (c packCache) save(got fetched) error {
 	if err := os.MkdirAll(c.folder(), 0o700); err != nil {
 		return err
 	}
-	file := c.file(got.commit)
+	file := c.file(got.commit, packSuffix)
 	if err := atomicfile.Write(file, got.pack, os.Rename); err != nil {
 		return err
 	}

@@ -31,12 +31,8 @@ type record struct {
 	FetchedAt time.Time `json:"fetchedAt"`
 }
 
-func (c packCache) commitFile(commit plumbing.Hash) string {
-	return filepath.Join(c.folder(), commit.String()+recordSuffix)
-}
-
 func (c packCache) commitRecord(commit plumbing.Hash) (record, bool) {
-	content, err := diskcache.Read(c.commitFile(commit), maxRecordBytes)
+	content, err := diskcache.Read(c.file(commit, recordSuffix), maxRecordBytes)
 	var r record
 	if err != nil || json.Unmarshal(content, &r) != nil {
 		return record{}, false
@@ -50,7 +46,7 @@ func (c packCache) saveRecord(got fetched) error {
 	if err != nil {
 		return err
 	}
-	return atomicfile.Write(c.commitFile(got.commit), content, os.Rename)
+	return atomicfile.Write(c.file(got.commit, recordSuffix), content, os.Rename)
 }
 
 // saveTags stores the tag objects next to their commit, so that their signatures can be verified

@@ -73,30 +73,22 @@ func (r *versionRange) newest(url string, refs []string, suits func(ref string) 
 		ref     string
 		version *semver.Version
 	}
-	var all, within []candidate
+	var all []candidate
 	for _, ref := range refs {
-		tag, ok := strings.CutPrefix(ref, "refs/tags/")
-		if !ok {
-			continue
-		}
-		v, ok := r.versionOf(tag)
-		if !ok {
-			continue
-		}
-		c := candidate{ref, v}
-		if all = append(all, c); r.rules.Check(v) && suits(ref) {
-			within = append(within, c)
+		tag, isTag := strings.CutPrefix(ref, "refs/tags/")
+		if v, ok := r.versionOf(tag); isTag && ok {
+			all = append(all, candidate{ref, v})
 		}
 	}
 	// Versions that differ only in build metadata are sorted by name.
-	order := func(a, b candidate) int {
+	slices.SortFunc(all, func(a, b candidate) int {
 		return cmp.Or(b.version.Compare(a.version), strings.Compare(b.ref, a.ref))
+	})
+	for _, c := range all {
+		if r.rules.Check(c.version) && suits(c.ref) {
+			return c.ref, nil
+		}
 	}
-	slices.SortFunc(within, order)
-	if len(within) > 0 {
-		return within[0].ref, nil
-	}
-	slices.SortFunc(all, order)
 	missing := &RefNotFoundError{URL: url, Ref: fmt.Sprintf("tag with a version in the range %q", r.text), versions: true}
 	for _, c := range all[:min(5, len(all))] {
 		missing.Near = append(missing.Near, strings.TrimPrefix(c.ref, "refs/tags/"))

@@ -12,7 +12,6 @@ package source
 
 import (
 	"context"
-	"fmt"
 	"io/fs"
 	"strings"
 	"time"
@@ -84,12 +83,18 @@ func Fetch(ctx context.Context, o Options) (*Snapshot, error) {
 	if err != nil {
 		return nil, f.scrub(ctx, err)
 	}
+	snap.Warnings = append(snap.Warnings, f.clearTextWarnings()...)
+	return snap, nil
+}
+
+// clearTextWarnings names the remotes that get credentials without TLS.
+func (f *fetch) clearTextWarnings() (warnings []string) {
 	for _, r := range f.remotes {
 		if r.clearText {
-			snap.Warnings = append(snap.Warnings, fmt.Sprintf("%s: credentials are sent unencrypted over http; use https", r.display))
+			warnings = append(warnings, r.display+": credentials are sent unencrypted over http; use https")
 		}
 	}
-	return snap, nil
+	return warnings
 }
 
 // fetched is a commit that was found.

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -90,12 +91,7 @@ func (f *fetch) module(ctx context.Context, m module, all *modules) error {
 	if err != nil {
 		return err
 	}
-	all.warnings = append(all.warnings, warnings...)
-	for _, r := range child.remotes {
-		if r.clearText {
-			all.warnings = append(all.warnings, fmt.Sprintf("%s: credentials are sent unencrypted over http; use https", r.display))
-		}
-	}
+	all.warnings = slices.Concat(all.warnings, warnings, child.clearTextWarnings())
 	all.roots[m.commit] = commit.TreeHash
 	all.stores = append(all.stores, got.store)
 	return child.collect(ctx, got, all)
@@ -194,10 +190,7 @@ func (f *fetch) elsewhere(url string) (*remote, error) {
 
 // origin returns protocol, host and port, which credentials belong to.
 func (r *remote) origin() string {
-	port := r.endpoint.Port
-	if port == 0 {
-		port = map[string]int{"https": 443, "http": 80, "ssh": 22}[r.endpoint.Protocol]
-	}
+	port := cmp.Or(r.endpoint.Port, map[string]int{"https": 443, "http": 80, "ssh": 22}[r.endpoint.Protocol])
 	return fmt.Sprintf("%s://%s:%d", r.endpoint.Protocol, strings.ToLower(strings.Trim(r.endpoint.Host, "[]")), port)
 }
 
@@ -279,7 +272,7 @@ func union(stores []*store) *store {
 
 func firstOf[T any](stores []*store, read func(*store) (T, error)) (found T, err error) {
 	for _, s := range stores {
-		if found, err = read(s); err == nil || !errors.Is(err, plumbing.ErrObjectNotFound) {
+		if found, err = read(s); !errors.Is(err, plumbing.ErrObjectNotFound) {
 			return found, err
 		}
 	}

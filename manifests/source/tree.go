@@ -70,12 +70,8 @@ func newTree(st *store, commit plumbing.Hash, below *modules, limits Limits) (*t
 	if below != nil {
 		t.warnings = below.warnings
 	}
-	files, err := t.survey(c.TreeHash, "", 0, map[plumbing.Hash]int{})
-	if err != nil {
+	if _, err := t.survey(c.TreeHash, "", 0, map[plumbing.Hash]int{}); err != nil {
 		return nil, err
-	}
-	if files > limits.Files {
-		return nil, fmt.Errorf("the tree contains more than %d files: %w", limits.Files, ErrLimit)
 	}
 	if below == nil {
 		st.opened.Store(t)
