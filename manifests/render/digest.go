@@ -37,7 +37,7 @@ func (r *renderer) deduplicate(all []manifests.Object) ([]manifests.Object, erro
 			continue
 		}
 		first := kept[len(kept)-1]
-		same, err := equal(first, k.obj)
+		same, err := Equal(first, k.obj)
 		if err != nil {
 			return nil, err
 		}
@@ -53,7 +53,8 @@ func (r *renderer) deduplicate(all []manifests.Object) ([]manifests.Object, erro
 	return kept, joined(faults)
 }
 
-func equal(a, b manifests.Object) (bool, error) {
+// Equal reports whether two objects have the same content.
+func Equal(a, b manifests.Object) (bool, error) {
 	x, err := canonical(a)
 	if err != nil {
 		return false, err

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/yaml"
 )
 
@@ -135,14 +136,9 @@ func (r *renderer) isKustomization(file string) bool {
 
 func (r *renderer) isComponent(file string) bool { return r.typeOf(file).Kind == "Component" }
 
-type typeMeta struct {
-	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-}
-
 // typeOf reads apiVersion and kind. It returns nothing for invalid files, which are reported when
 // they are parsed.
-func (r *renderer) typeOf(file string) (t typeMeta) {
+func (r *renderer) typeOf(file string) (t types.TypeMeta) {
 	_ = recovered(file, func() error {
 		data, err := r.read(file)
 		if err != nil {

@@ -74,14 +74,10 @@ func split(file string, data []byte) ([]document, error) {
 			docs = append(docs, document{text: text, line: startLine})
 		}
 	}
-	line := 0
-	for at := 0; at < len(data); {
+	line, at := 0, 0
+	for text := range bytes.Lines(data) {
 		line++
-		end := len(data)
-		if i := bytes.IndexByte(data[at:], '\n'); i >= 0 {
-			end = at + i + 1
-		}
-		if isMarker(data[at:end], "---") || isMarker(data[at:end], "...") {
+		if isMarker(text, "---") || isMarker(text, "...") {
 			flush(at)
 			if len(docs) >= maxDocuments {
 				return nil, inputErrorf(file, line, "more than %d documents in one file", maxDocuments)
@@ -89,7 +85,7 @@ func split(file string, data []byte) ([]document, error) {
 			// The rest of the marker's line belongs to the next document.
 			start, startLine = at+3, line
 		}
-		at = end
+		at += len(text)
 	}
 	flush(len(data))
 	return docs, nil
@@ -104,11 +100,9 @@ func isMarker(line []byte, marker string) bool {
 
 // blank reports whether the text contains only comments, directives and white space.
 func blank(text []byte) bool {
-	for len(text) > 0 {
-		line, rest, _ := bytes.Cut(text, []byte("\n"))
-		text = rest
+	for line := range bytes.Lines(text) {
 		// A directive starts in the first column.
-		if len(line) > 0 && line[0] == '%' {
+		if line[0] == '%' {
 			continue
 		}
 		if line = bytes.TrimSpace(line); len(line) > 0 && line[0] != '#' {

@@ -209,13 +209,11 @@ func (s *survey) inlineConfig(at place, text string) {
 		root, err := s.r.parse(at.file, d)
 		switch {
 		case err != nil || root == nil:
-		case root.Kind == yaml.MappingNode && s.program(place{file: at.file, line: d.at(root), field: at.field}, root):
-			return
 		case root.Kind != yaml.MappingNode:
 			// kustomize would treat such text as the name of a file or of a remote.
 			err = inputErrorf(at.file, at.line, "%s has an entry that is %s, neither a path nor a configuration", at.field, kindOfNode(root))
 		default:
-			err = remoteInside(at.file, d, root, "")
+			err = checkConfig(at.file, d, root)
 		}
 		if err != nil {
 			s.faults = append(s.faults, err)

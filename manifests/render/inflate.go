@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 	sigsyaml "sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -159,7 +158,7 @@ func (h *charts) traced(res *resource.Resource, o *manifests.Object, root string
 	if !ok {
 		return
 	}
-	before, ok := renamed(known, res.GetKind(), res.GetName())
+	before, ok := renamed(known, res.GetKind()+"/", res.GetName())
 	if !ok {
 		o.Origin.File, o.Origin.Line = root, 0
 		return
@@ -170,19 +169,22 @@ func (h *charts) traced(res *resource.Resource, o *manifests.Object, root string
 	}
 }
 
-// renamed finds an object that kustomize may have renamed. It returns the one with the longest name
-// that the new name contains.
-func renamed(known map[string]manifests.Object, kind, name string) (best manifests.Object, found bool) {
-	if o, ok := known[kind+"/"+name]; ok {
-		return o, true
+// renamed finds an object to whose name kustomize may have added a prefix or suffix. It returns the one with
+// the longest name that the new name contains. The keys that count consist of keyPrefix and a name.
+func renamed[V any](known map[string]V, keyPrefix, name string) (V, bool) {
+	if object, ok := known[keyPrefix+name]; ok {
+		return object, true
 	}
-	for key, object := range sortedmap.All(known) {
-		candidate, ok := strings.CutPrefix(key, kind+"/")
-		if ok && strings.Contains(name, candidate) && (!found || len(candidate) > len(best.GetName())) {
-			best, found = object, true
+	best := ""
+	for key := range known {
+		original, counts := strings.CutPrefix(key, keyPrefix)
+		better := len(key) > len(best) || len(key) == len(best) && key < best
+		if counts && better && strings.Contains(name, original) {
+			best = key
 		}
 	}
-	return best, found
+	object, ok := known[best]
+	return object, ok
 }
 
 // decodeNode decodes through JSON, because kustomize uses the JSON field names.
@@ -194,30 +196,18 @@ func decodeNode(n *yaml.Node, into any) error {
 	return sigsyaml.Unmarshal(text, into)
 }
 
-// program adds an error if kustomize would run a program for the configuration.
-func (l *faultList) program(at place, root *yaml.Node) bool {
-	err := programIn(at, root)
-	if err != nil {
-		l.faults = append(l.faults, err)
-	}
-	return err != nil
-}
-
-// programIn returns an error for the configuration of a plugin. All plugins that are not built in
-// are programs. One of the built-in plugins runs helm.
-func programIn(at place, root *yaml.Node) error {
+// checkConfig returns an error if the configuration of a plugin would run a program or read a remote. All
+// plugins that are not built in are programs. One of the built-in plugins runs helm.
+func checkConfig(file string, d document, root *yaml.Node) error {
 	api, kind := scalar(root, "apiVersion"), scalar(root, "kind")
-	message := ""
+	at := manifests.Origin{File: file, Line: d.at(root)}
 	switch {
 	case api == "" || kind == "" || kind == "List": // kustomize reports the problem
 	case api != "builtin":
-		message = fmt.Sprintf("%s of %s is a kustomize plugin, which is not run: commit its output", short(kind), short(api))
+		return ErrorAt(at, ErrProgram, "%s of %s is a kustomize plugin, which is not run: commit its output", short(kind), short(api))
 	case kind == "HelmChartInflationGenerator":
-		message = "HelmChartInflationGenerator is not supported, because it runs the helm program: " +
-			"use helmCharts in the kustomization, or commit the rendered chart"
+		return ErrorAt(at, ErrProgram, "HelmChartInflationGenerator is not supported, because it runs the helm program: "+
+			"use helmCharts in the kustomization, or commit the rendered chart")
 	}
-	if message == "" {
-		return nil
-	}
-	return ErrorAt(manifests.Origin{File: at.file, Line: at.line}, ErrProgram, "%s", message)
+	return remoteInside(file, d, root, "")
 }

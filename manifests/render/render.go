@@ -200,7 +200,7 @@ func where(snap *source.Snapshot) string {
 // cleanPath accepts all common forms of a path in a repository: /a/b, ./a/b, a/b/.
 func cleanPath(p string) (string, error) {
 	clean := path.Clean("./" + strings.TrimLeft(p, "/"))
-	if clean == ".." || strings.HasPrefix(clean, "../") || !fs.ValidPath(clean) {
+	if !fs.ValidPath(clean) {
 		return "", fmt.Errorf("path %q leaves the repository", p)
 	}
 	return clean, nil

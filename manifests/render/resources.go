@@ -65,7 +65,7 @@ func (f *resourceFiles) outline(file string) (outline, error) {
 	if !ok {
 		var err error
 		if data, err = f.r.read(file); err != nil {
-			return outline{}, err
+			return nil, err
 		}
 		if text := f.abridge(file, data); text != nil {
 			data = text
@@ -94,7 +94,7 @@ func (f *resourceFiles) sharedOutline(file string, data []byte) (outline, error)
 }
 
 func (f *resourceFiles) outlineOf(file string, data []byte) (outline, error) {
-	o := outline{byKind: map[string]map[string]int{}}
+	o := outline{}
 	docs, err := f.r.documents(file, data)
 	if err != nil {
 		return o, err
@@ -104,10 +104,7 @@ func (f *resourceFiles) outlineOf(file string, data []byte) (outline, error) {
 			return o, err
 		}
 		if f.configs[file] {
-			if err := programIn(place{file: file, line: d.at(d.root)}, d.root); err != nil {
-				return o, err
-			}
-			if err := remoteInside(file, d, d.root, ""); err != nil {
+			if err := checkConfig(file, d, d.root); err != nil {
 				return o, err
 			}
 		}
@@ -124,7 +121,7 @@ func (f *resourceFiles) outlineOf(file string, data []byte) (outline, error) {
 // built-in kustomize drops stringData there.
 func (f *resourceFiles) keepStringData() error {
 	for file, o := range f.lines {
-		if !slices.ContainsFunc(f.mergedSecrets, func(name string) bool { return o.byKind["Secret"][name] > 0 }) || f.overlay[file] != nil {
+		if !slices.ContainsFunc(f.mergedSecrets, func(name string) bool { return o["Secret"][name] > 0 }) || f.overlay[file] != nil {
 			continue
 		}
 		data, err := f.r.read(file)
@@ -149,12 +146,10 @@ func (f *resourceFiles) keepStringData() error {
 }
 
 // outline lists the objects in a file with their lines.
-type outline struct {
-	byKind map[string]map[string]int // kind -> name -> line
-}
+type outline map[string]map[string]int // kind -> name -> line
 
 func (o outline) objects() (n int) {
-	for _, names := range o.byKind {
+	for _, names := range o {
 		n += len(names)
 	}
 	return n
@@ -163,17 +158,9 @@ func (o outline) objects() (n int) {
 // find returns the line of an object, or 0. If kustomize added a prefix or suffix to the name, it
 // returns the object with the longest name that the new name contains.
 func (o outline) find(kind, name string) int {
-	names := o.byKind[kind]
-	if line, ok := names[name]; ok {
-		return line
-	}
-	best, line := "", 0
-	for candidate, at := range names {
-		if strings.Contains(name, candidate) && (len(candidate) > len(best) || len(candidate) == len(best) && candidate < best) {
-			best, line = candidate, at
-		}
-	}
-	if line == 0 && len(names) == 1 {
+	names := o[kind]
+	line, found := renamed(names, "", name)
+	if !found && len(names) == 1 {
 		for _, at := range names {
 			return at // completely renamed, but the only one of its kind
 		}
@@ -206,10 +193,10 @@ func (o outline) add(file string, d document, n *yaml.Node) error {
 	if err := i.check(kind); err != nil && !strings.Contains(name, "${") { // checked when it is replaced
 		return err
 	}
-	if o.byKind[kind] == nil {
-		o.byKind[kind] = map[string]int{}
+	if o[kind] == nil {
+		o[kind] = map[string]int{}
 	}
-	o.byKind[kind][name] = i.line
+	o[kind][name] = i.line
 	return nil
 }
 

@@ -188,27 +188,15 @@ func (s *survey) open(file string) (*kustomization, bool) {
 // repository.
 func (s *survey) askForOrigins(k *kustomization) {
 	const option = "originAnnotations"
-	asked := field(k.root, "buildMetadata")
-	if asked != nil {
-		if slices.ContainsFunc(asked.Content, func(n *yaml.Node) bool { return n.Value == option }) {
-			s.keepOrigin = true
-			return
-		}
-		if asked.Kind == yaml.SequenceNode {
-			asked.Content = append(asked.Content, &yaml.Node{Kind: yaml.ScalarNode, Value: option})
-			k.changed = true
-		}
-		return
-	}
-	if !k.changed && k.root.Column == 1 && k.root.Style&yaml.FlowStyle == 0 {
+	switch asked := field(k.root, "buildMetadata"); {
+	case asked == nil && !k.changed && k.root.Column == 1 && k.root.Style&yaml.FlowStyle == 0:
 		// Appending text keeps the line numbers.
 		s.overlay[k.file] = append(slices.Clone(k.doc.text), "\nbuildMetadata: ["+option+"]\n"...)
-		return
+	case asked != nil && slices.ContainsFunc(asked.Content, func(n *yaml.Node) bool { return n.Value == option }):
+		s.keepOrigin = true
+	case asked == nil, asked.Kind == yaml.SequenceNode:
+		k.add("buildMetadata", option)
 	}
-	k.root.Content = append(k.root.Content,
-		&yaml.Node{Kind: yaml.ScalarNode, Value: "buildMetadata"},
-		&yaml.Node{Kind: yaml.SequenceNode, Content: []*yaml.Node{{Kind: yaml.ScalarNode, Value: option}}})
-	k.changed = true
 }
 
 func (s *survey) encode(k *kustomization) {

@@ -51,29 +51,23 @@ var clouds = map[string]string{
 func ReadKeys(data map[string][]byte) (*Keys, error) {
 	k := &Keys{age: map[string]age.Identity{}}
 	for name, content := range sortedmap.All(data) {
-		if len(content) > maxKeyFile {
-			if ext := path.Ext(name); ext == ".agekey" || ext == ".asc" {
-				return nil, fmt.Errorf("%s: is larger than %d bytes, the limit for a key file", name, maxKeyFile)
+		add := k.addPGP
+		switch ext := path.Ext(name); {
+		case ext == ".agekey":
+			add = k.addAge
+		case ext != ".asc":
+			if what, ok := clouds[name]; ok && len(content) <= maxKeyFile {
+				k.notes = append(k.notes, fmt.Sprintf("%s is not supported: %s", name, what))
 			}
 			continue
 		}
-		var err error
-		switch path.Ext(name) {
-		case ".agekey":
-			err = k.addAge(name, content)
-		case ".asc":
-			err = k.addPGP(name, content)
-		default:
-			if what, ok := clouds[name]; ok {
-				k.notes = append(k.notes, fmt.Sprintf("%s is not supported: %s", name, what))
-			}
+		if len(content) > maxKeyFile {
+			return nil, fmt.Errorf("%s: is larger than %d bytes, the limit for a key file", name, maxKeyFile)
 		}
-		if err != nil {
+		if err := add(name, content); err != nil {
 			return nil, err
 		}
-		if ext := path.Ext(name); ext == ".agekey" || ext == ".asc" {
-			k.files = append(k.files, KeyFile{Name: name, Content: content})
-		}
+		k.files = append(k.files, KeyFile{Name: name, Content: content})
 	}
 	return k, nil
 }

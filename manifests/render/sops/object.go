@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // metadataKey is the field in which SOPS stores its metadata.
@@ -19,13 +20,7 @@ const metadataKey = "sops"
 
 // Encrypted reports whether an object contains anything that Object decrypts.
 func Encrypted(u *unstructured.Unstructured) bool {
-	return u != nil && !Spared(u) && (whole(u) || len(embedded(u)) > 0)
-}
-
-// whole reports whether the object itself is a SOPS document.
-func whole(u *unstructured.Unstructured) bool {
-	metadata := nested.Map(u.Object, metadataKey)
-	return metadata["mac"] != nil
+	return u != nil && !Spared(u) && (manifests.HasSOPSData(u.Object) || len(embedded(u)) > 0)
 }
 
 // Switch is the annotation or label with which an object disables its decryption.
@@ -42,7 +37,7 @@ func (k *Keys) Object(u *unstructured.Unstructured) (changed bool, err error) {
 	if u == nil || Spared(u) {
 		return false, nil
 	}
-	if !whole(u) {
+	if !manifests.HasSOPSData(u.Object) {
 		return k.values(u)
 	}
 	content, err := json.Marshal(u.Object)
@@ -67,7 +62,7 @@ func embedded(u *unstructured.Unstructured) map[string][]byte {
 		return nil
 	}
 	data := nested.Map(u.Object, "data")
-	var found map[string][]byte
+	found := map[string][]byte{}
 	for key, v := range data {
 		text, ok := v.(string)
 		if !ok {
@@ -78,9 +73,7 @@ func embedded(u *unstructured.Unstructured) map[string][]byte {
 			continue
 		}
 		if _, ok := formatOf(key, content); ok {
-			if found == nil {
-				found = map[string][]byte{}
-			}
+
 			found[key] = content
 		}
 	}

@@ -31,7 +31,7 @@ func (o *opener) object(text []byte) ([]byte, error) {
 	if err := o.open(&tree, false); err != nil {
 		return nil, err
 	}
-	return json.Marshal(mapOf(tree.Branches[0]))
+	return json.Marshal(valueOf(tree.Branches[0]))
 }
 
 func branchOf(m map[string]any, depth int) (upstream.TreeBranch, error) {
@@ -68,21 +68,17 @@ func treeOf(v any, depth int) (any, error) {
 	return v, nil
 }
 
-func mapOf(branch upstream.TreeBranch) map[string]any {
-	m := make(map[string]any, len(branch))
-	for _, item := range branch {
-		if key, ok := item.Key.(string); ok {
-			m[key] = valueOf(item.Value)
-		}
-	}
-	return m
-}
-
 // valueOf converts a decrypted value to the types in an object.
 func valueOf(v any) any {
 	switch v := v.(type) {
 	case upstream.TreeBranch:
-		return mapOf(v)
+		fields := map[string]any{}
+		for _, item := range v {
+			if key, ok := item.Key.(string); ok {
+				fields[key] = valueOf(item.Value)
+			}
+		}
+		return fields
 	case []any:
 		list := make([]any, 0, len(v))
 		for _, element := range v {

@@ -1,7 +1,6 @@
 package opener
 
 import (
-	"regexp"
 	"regexp/syntax"
 	"strings"
 	"time"
@@ -80,10 +79,7 @@ func rules(m *upstream.Metadata) error {
 		if pattern == "" {
 			continue
 		}
-		if _, err := regexp.Compile(pattern); err != nil {
-			return sops.Damaged("its rule for encrypted values is not a valid regular expression")
-		}
-		parsed, err := syntax.Parse(pattern, syntax.Perl)
+		parsed, err := syntax.Parse(pattern, syntax.Perl) // regexp.Compile fails exactly if this does
 		if err != nil {
 			return sops.Damaged("its rule for encrypted values is not a valid regular expression")
 		}
