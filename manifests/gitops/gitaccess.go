@@ -2,8 +2,6 @@ package gitops
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"net/url"
@@ -11,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/internal/sortedmap"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -211,14 +209,7 @@ func fingerprint(q flux.GitRequest) string {
 	return sealOf(string(verify.Mode), q.Credentials, q.Proxy, verify.Keys)
 }
 
-func sealOf(text string, all ...map[string][]byte) string {
-	h := sha256.New()
-	fmt.Fprintf(h, "%d:%s", len(text), text)
-	for _, data := range all {
-		fmt.Fprintf(h, "%d;", len(data))
-		for key, value := range sortedmap.All(data) {
-			fmt.Fprintf(h, "%d:%s%d:%s", len(key), key, len(value), value)
-		}
-	}
-	return hex.EncodeToString(h.Sum(nil))
+// sealOf returns a digest of a label and the data of Secrets. Package fmt prints maps in the order of their keys.
+func sealOf(label string, all ...map[string][]byte) string {
+	return text.Digest(fmt.Sprintf("%q %q", label, all))
 }

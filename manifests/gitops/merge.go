@@ -1,10 +1,8 @@
 package gitops
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -92,47 +90,40 @@ func (m *merger) again(first, second claim, kept *manifests.Object) error {
 	if second.unit == nil && first.object.Origin.File == second.object.Origin.File {
 		return nil // the state path contains the file that the unit renders
 	}
-	same, err := equal(first, second)
+	owners := append(first.ownership(), second.ownership()...)
+	same, err := render.Equal(unowned(first.object, owners), unowned(second.object, owners))
 	if err != nil {
 		return err
 	}
-	a, b := where(first), where(second)
-	if same {
-		m.warn(fmt.Sprintf("%s is rendered twice, identically, by %s and by %s: it is applied once, with %s",
-			second.id, a, b, first.object.Origin.Unit))
-		return nil
+	// The object keeps its place in the first unit, which may need it.
+	takeSecond := func() {
+		kept.Unstructured = second.object.Unstructured
+		kept.Origin.File, kept.Origin.Line = second.object.Origin.File, second.object.Origin.Line
 	}
-	if first.ifAbsent() || second.ifAbsent() {
-		m.warn(sharedCRD(first, second, kept))
-		return nil
-	}
-	if first.ofFlux() && (second.ofFlux() || second.unit == nil) {
-		// The object keeps its place in the first unit, which may need it. A definition keeps the
-		// content that was expanded.
-		if second.unit != nil &&
-			(m.tools.tool(second.id.GroupKind()) == nil || m.cluster.state.objects[second.id].object.Unstructured == second.object.Unstructured) {
-			kept.Unstructured, kept.Origin.File, kept.Origin.Line = second.object.Unstructured, second.object.Origin.File, second.object.Origin.Line
+	by := fmt.Sprintf("by %s and by %s", where(first), where(second))
+	differs := fmt.Sprintf("%s is rendered twice with different content, %s", second.id, by)
+	switch {
+	case same:
+		m.warn(fmt.Sprintf("%s is rendered twice, identically, %s: it is applied once, with %s", second.id, by, first.object.Origin.Unit))
+	case first.ifAbsent() || second.ifAbsent():
+		if !second.ifAbsent() {
+			takeSecond()
 		}
-		m.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: in Flux the last one wins; keep one", second.id, a, b))
-		return nil
+		m.warn(fmt.Sprintf("%s: Flux skips a CRD in crds that exists, so the one at %s is applied; keep one", differs, kept.Origin))
+	case first.ofFlux() && (second.ofFlux() || second.unit == nil):
+		// A definition keeps the content that was expanded.
+		isDefinition := m.tools.tool(second.id.GroupKind()) != nil
+		expanded := m.cluster.state.objects[second.id].object.Unstructured == second.object.Unstructured
+		if second.unit != nil && (!isDefinition || expanded) {
+			takeSecond()
+		}
+		m.warn(differs + ": in Flux the last one wins; keep one")
+	case first.ofArgoCD() && second.ofArgoCD():
+		m.warn(differs + ": Refloat applies the first, and in Argo CD the last sync wins; keep one")
+	default:
+		return fmt.Errorf("%s: %s: keep one", second.object.Origin, differs)
 	}
-	if first.ofArgoCD() && second.ofArgoCD() {
-		m.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: "+
-			"Refloat applies the first, and in Argo CD the last sync wins; keep one", second.id, a, b))
-		return nil
-	}
-	return fmt.Errorf("%s: %s is rendered twice with different content, by %s and by %s: keep one", second.object.Origin, second.id, a, b)
-}
-
-// sharedCRD decides between two versions of a CRD if a chart skips one that exists. The CRD keeps its
-// place in the first unit. It returns the warning.
-func sharedCRD(first, second claim, kept *manifests.Object) string {
-	if !second.ifAbsent() {
-		kept.Unstructured, kept.Origin.File, kept.Origin.Line = second.object.Unstructured, second.object.Origin.File, second.object.Origin.Line
-	}
-	return fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: "+
-		"Flux skips a CRD in crds that exists, so the one at %s is applied; keep one",
-		second.id, where(first), where(second), kept.Origin)
+	return nil
 }
 
 func (c claim) ifAbsent() bool {
@@ -145,17 +136,6 @@ func (c claim) ofArgoCD() bool { return c.unit != nil && c.unit.def.Group == arg
 
 func where(c claim) string { return fmt.Sprintf("%s (%s)", c.object.Origin.Unit, c.object.Origin) }
 
-// equal compares two renderings without the labels and annotations of their owners.
-func equal(a, b claim) (bool, error) {
-	keys := append(a.ownership(), b.ownership()...)
-	x, err := json.Marshal(unowned(a.object, keys))
-	if err != nil {
-		return false, err
-	}
-	y, err := json.Marshal(unowned(b.object, keys))
-	return bytes.Equal(x, y), err
-}
-
 func (c claim) ownership() []string {
 	if c.unit == nil || c.unit.declared == nil {
 		return nil
@@ -163,8 +143,9 @@ func (c claim) ownership() []string {
 	return slices.Clone(c.unit.declared.Ownership)
 }
 
-func unowned(o manifests.Object, keys []string) map[string]any {
-	u := o.DeepCopy()
+// unowned returns a copy of an object without the labels and annotations of its owners.
+func unowned(o manifests.Object, keys []string) manifests.Object {
+	o.Unstructured = o.DeepCopy()
 	without := func(entries map[string]string) map[string]string {
 		for _, key := range keys {
 			delete(entries, key)
@@ -174,9 +155,9 @@ func unowned(o manifests.Object, keys []string) map[string]any {
 		}
 		return entries
 	}
-	u.SetLabels(without(u.GetLabels()))
-	u.SetAnnotations(without(u.GetAnnotations()))
-	return u.Object
+	o.SetLabels(without(o.GetLabels()))
+	o.SetAnnotations(without(o.GetAnnotations()))
+	return o
 }
 
 // applicable removes the objects of a tool that the manifests do not install.
@@ -204,11 +185,12 @@ func (m *merger) applicable(objects []manifests.Object, last attempts) []manifes
 		kept = append(kept, o)
 	}
 	for why, all := range left {
-		subject := all[0].ID().String() + " is"
+		verb := "is"
 		if len(all) > 1 {
-			subject = fmt.Sprintf("%s and %s are", all[0].ID(), text.Count(len(all)-1, "more object"))
+			verb = "are"
 		}
-		m.warn(fmt.Sprintf("%s: %s read but not applied, %s", all[0].Origin, subject, why))
+		subject := text.AndMore(all[0].ID().String(), len(all))
+		m.warn(fmt.Sprintf("%s: %s %s read but not applied, %s", all[0].Origin, subject, verb, why))
 	}
 	return kept
 }

@@ -244,8 +244,7 @@ func (d *driver) unmade(id manifests.ID, at manifests.Origin, reason error) erro
 // may have rendered that input.
 func causes(faults []error) []error {
 	wrong := slices.DeleteFunc(slices.Clone(faults), func(err error) bool {
-		var waits *notYetError
-		return errors.As(err, &waits)
+		return errors.As(err, new(*notYetError))
 	})
 	if len(wrong) > 0 {
 		return wrong

@@ -71,26 +71,21 @@ func Generated(o manifests.Object, pointer string) bool {
 
 var unescape = strings.NewReplacer("~1", "/", "~0", "~")
 
-// blank clears the field that a JSON pointer names, if it exists.
-func blank(in any, path []string) {
+// blank clears the field that a JSON pointer names, if it exists. It changes the value in place, and returns it.
+func blank(in any, path []string) any {
+	if len(path) == 0 {
+		return nil
+	}
 	key := unescape.Replace(path[0])
 	switch in := in.(type) {
 	case map[string]any:
-		below, ok := in[key]
-		if ok && len(path) > 1 {
-			blank(below, path[1:])
-		} else if ok {
-			in[key] = nil
+		if below, ok := in[key]; ok {
+			in[key] = blank(below, path[1:])
 		}
 	case []any:
-		i, err := strconv.Atoi(key)
-		if err != nil || i < 0 || i >= len(in) {
-			return
-		}
-		if len(path) > 1 {
-			blank(in[i], path[1:])
-		} else {
-			in[i] = nil
+		if i, err := strconv.Atoi(key); err == nil && i >= 0 && i < len(in) {
+			in[i] = blank(in[i], path[1:])
 		}
 	}
+	return in
 }

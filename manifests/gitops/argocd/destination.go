@@ -19,7 +19,7 @@ func (x *expansion) checkDestination() error {
 	case d.Server == "" && d.Name == "":
 		return errors.New("spec.destination has neither a server nor a name")
 	case !x.isThisCluster(d):
-		return &leftOut{onPurpose: true, elsewhere: d.describe(), reason: fmt.Sprintf("deploys to another cluster, %s; "+
+		return &leftOut{onPurpose: true, elsewhere: d.describe(), err: fmt.Errorf("deploys to another cluster, %s; "+
 			"if this is the rebuilt cluster, add it to spec.argoCD.clusters of the plan or use --argocd-cluster", d.describe())}
 	}
 	return nil

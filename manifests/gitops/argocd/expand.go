@@ -120,18 +120,16 @@ func UnitName(o manifests.Object) string {
 
 // leftOut is the error for a definition that is left out.
 type leftOut struct {
-	reason    string
+	err       error
 	onPurpose bool
 	elsewhere string
-	err       error
 }
 
-func (l *leftOut) Error() string { return l.reason }
+func (l *leftOut) Error() string { return l.err.Error() }
 func (l *leftOut) Unwrap() error { return l.err }
 
 func leaveOut(format string, args ...any) error {
-	err := fmt.Errorf(format, args...)
-	return &leftOut{reason: err.Error(), err: err}
+	return &leftOut{err: fmt.Errorf(format, args...)}
 }
 
 // reasonOf returns why an error leaves a definition out; "" if the error ends the rendering.
@@ -139,7 +137,7 @@ func reasonOf(err error) string {
 	var l *leftOut
 	switch {
 	case errors.As(err, &l):
-		return l.reason
+		return l.err.Error()
 	case errors.Is(err, ErrUnavailable):
 		return err.Error()
 	}
@@ -196,7 +194,7 @@ func (x *expansion) render(ctx context.Context) error {
 		return errors.New("metadata.name is missing")
 	}
 	if strings.EqualFold(x.app.Metadata.Annotations[annotationSkipReconcile], "true") {
-		return &leftOut{reason: "disabled by annotation " + annotationSkipReconcile, onPurpose: true}
+		return &leftOut{err: errors.New("disabled by annotation " + annotationSkipReconcile), onPurpose: true}
 	}
 	if err := x.checkDestination(); err != nil {
 		return err

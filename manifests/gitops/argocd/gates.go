@@ -83,25 +83,20 @@ func (s step) String() string {
 }
 
 // inSteps groups objects by phase and wave and sorts the groups.
-func inSteps(objects []manifests.Object) []step {
-	type position struct {
-		phase manifests.Phase
-		wave  int
-	}
-	at := map[position]*step{}
+func inSteps(objects []manifests.Object) (steps []step) {
 	for _, o := range objects {
-		rules := o.Rules
-		if rules == nil {
-			rules = &manifests.Rules{}
-		}
+		rules := cmp.Or(o.Rules, &manifests.Rules{})
 		if rules.Write == manifests.WriteNever {
 			continue
 		}
-		p := position{rules.Phase, rules.Wave}
-		if at[p] == nil {
-			at[p] = &step{phase: p.phase, wave: p.wave}
+		own := step{phase: rules.Phase, wave: rules.Wave}
+		at, found := slices.BinarySearchFunc(steps, own, func(a, b step) int {
+			return cmp.Or(cmp.Compare(a.phase, b.phase), cmp.Compare(a.wave, b.wave))
+		})
+		if !found {
+			steps = slices.Insert(steps, at, own)
 		}
-		s, id := at[p], o.ID()
+		s, id := &steps[at], o.ID()
 		if !isDefinition(id) {
 			s.others = append(s.others, id)
 			continue
@@ -111,10 +106,5 @@ func inSteps(objects []manifests.Object) []step {
 			s.applications = append(s.applications, UnitName(o))
 		}
 	}
-	steps := make([]step, 0, len(at))
-	for _, s := range at {
-		steps = append(steps, *s)
-	}
-	slices.SortFunc(steps, func(a, b step) int { return cmp.Or(cmp.Compare(a.phase, b.phase), cmp.Compare(a.wave, b.wave)) })
 	return steps
 }

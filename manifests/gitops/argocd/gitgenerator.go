@@ -19,6 +19,21 @@ import (
 type gitItem struct {
 	path    string
 	exclude bool
+	// matches is set by the generator, because directories and files use different kinds of patterns.
+	matches func(name string) bool
+}
+
+// wantedBy reports whether a name matches a pattern and no exclusion.
+func wantedBy(items []gitItem, name string) (wanted bool) {
+	for _, item := range items {
+		if item.matches(name) {
+			if item.exclude {
+				return false
+			}
+			wanted = true
+		}
+	}
+	return wanted
 }
 
 func gitItems(value any, field string) ([]gitItem, error) {
@@ -82,6 +97,10 @@ func (s *set) gitDirectories(tree Tree, items []gitItem, prefix string) ([]param
 		if _, err := path.Match(item.path, ""); err != nil {
 			return nil, fmt.Errorf("directories[%d].path %q is not a valid pattern", i, cut(item.path))
 		}
+		items[i].matches = func(name string) bool {
+			ok, _ := path.Match(item.path, name)
+			return ok
+		}
 	}
 	var all []params
 	err := walk(tree.FS, ".", func(name string, d fs.DirEntry) error {
@@ -91,13 +110,7 @@ func (s *set) gitDirectories(tree Tree, items []gitItem, prefix string) ([]param
 		if strings.HasPrefix(d.Name(), ".") && !s.settings.hiddenDirectories {
 			return fs.SkipDir
 		}
-		included, excluded := false, false
-		for _, item := range items {
-			if ok, _ := path.Match(item.path, name); ok {
-				included, excluded = included || !item.exclude, excluded || item.exclude
-			}
-		}
-		if included && !excluded {
+		if wantedBy(items, name) {
 			p := params{}
 			s.addPath(p, prefix, name, "")
 			all = append(all, p)
@@ -162,9 +175,7 @@ func (s *set) gitFiles(tree Tree, items []gitItem, prefix string) ([]params, err
 			if s.definition.Spec.GoTemplate {
 				maps.Copy(p, content)
 			} else {
-				for key, value := range flattened(content) {
-					p[key] = value
-				}
+				p = anyMap(flattened(content))
 			}
 			s.addPath(p, prefix, path.Dir(name), path.Base(name))
 			all = append(all, p)
@@ -177,7 +188,6 @@ func (s *set) gitFiles(tree Tree, items []gitItem, prefix string) ([]params, err
 }
 
 func (s *set) matchingFiles(tree Tree, items []gitItem) ([]string, error) {
-	matchers := make([]func(string) bool, len(items))
 	for i, item := range items {
 		item.path = path.Join(".", item.path)
 		match, err := compileGlob(item.path, globOptions{segments: s.settings.pathGlobs, braces: s.settings.pathGlobs})
@@ -186,22 +196,13 @@ func (s *set) matchingFiles(tree Tree, items []gitItem) ([]string, error) {
 		}
 		// Git matches a directory with everything below it.
 		below := strings.TrimPrefix(item.path+"/", "./")
-		matchers[i] = func(name string) bool {
+		items[i].matches = func(name string) bool {
 			return match(name) || !s.settings.pathGlobs && strings.HasPrefix(name, below)
 		}
 	}
 	var names []string
 	err := walk(tree.FS, ".", func(name string, d fs.DirEntry) error {
-		if d.IsDir() {
-			return nil
-		}
-		included, excluded := false, false
-		for i, item := range items {
-			if matchers[i](name) {
-				included, excluded = included || !item.exclude, excluded || item.exclude
-			}
-		}
-		if included && !excluded {
+		if !d.IsDir() && wantedBy(items, name) {
 			names = append(names, name)
 		}
 		return nil

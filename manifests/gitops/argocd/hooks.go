@@ -1,6 +1,7 @@
 package argocd
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -131,21 +132,15 @@ func NameHook(o manifests.Object, rules *manifests.Rules, revision string) bool 
 			phase = p.hook
 		}
 	}
-	o.SetName(strings.ToLower(o.GetGenerateName() + short(inNames(revision), 7) + "-" + phase))
+	revision = notAlphanumeric.ReplaceAllString(revision, "")
+	o.SetName(strings.ToLower(o.GetGenerateName() + short(revision, 7) + "-" + phase))
 	o.SetGenerateName("")
 	rules.Hook.NamedByRun = true
 	return true
 }
 
-// inNames removes all characters from a revision that are not valid in a name. A revision may be a
+// notAlphanumeric matches the characters of a revision that are not valid in a name. A revision may be a
 // version range.
-func inNames(revision string) string {
-	return strings.Map(func(c rune) rune {
-		if c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' {
-			return c
-		}
-		return -1
-	}, revision)
-}
+var notAlphanumeric = regexp.MustCompile(`[^0-9a-zA-Z]`)
 
 func short(revision string, n int) string { return revision[:min(n, len(revision))] }

@@ -2,7 +2,6 @@ package argocd
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -80,26 +79,20 @@ func joinedNamespaces(a, b manifests.Object) (manifests.Object, []string) {
 	if a.Rules.Write == manifests.WriteCreate {
 		return b, nil
 	}
-	var differ []string
-	a.Unstructured = a.DeepCopy()
-	labels, differ := united(a.GetLabels(), b.GetLabels(), differ)
-	annotations, differ := united(a.GetAnnotations(), b.GetAnnotations(), differ)
-	a.SetLabels(labels)
-	a.SetAnnotations(annotations)
-	return a, differ
+	differ := append(conflicts(a.GetLabels(), b.GetLabels()), conflicts(a.GetAnnotations(), b.GetAnnotations())...)
+	joined := a
+	joined.Unstructured = a.DeepCopy()
+	render.SetMetadata(joined, b.GetLabels(), b.GetAnnotations())
+	render.SetMetadata(joined, a.GetLabels(), a.GetAnnotations()) // the first value wins
+	return joined, differ
 }
 
-func united(a, b map[string]string, differ []string) (map[string]string, []string) {
-	out := maps.Clone(a)
+// conflicts returns the keys that have different values in two maps.
+func conflicts(a, b map[string]string) (keys []string) {
 	for key, value := range b {
-		switch old, ok := out[key]; {
-		case !ok && out == nil:
-			out = map[string]string{key: value}
-		case !ok:
-			out[key] = value
-		case old != value:
-			differ = append(differ, key)
+		if old, ok := a[key]; ok && old != value {
+			keys = append(keys, key)
 		}
 	}
-	return out, differ
+	return keys
 }

@@ -3,6 +3,8 @@ package argocd
 import (
 	"cmp"
 	"slices"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // project contains the fields of an AppProject that matter for a rebuild. Argo CD enforces the others itself.
@@ -51,7 +53,8 @@ func (x *expansion) checkProject() {
 
 func (w syncWindow) appliesTo(app application) bool {
 	d := app.Spec.Destination
-	return anyGlob(w.Applications, app.Metadata.Name) || anyGlob(w.Namespaces, d.Namespace) || anyGlob(w.Clusters, d.Name, d.Server)
+	selects := func(patterns []string, texts ...string) bool { return anyGlob(patterns, text.Without(texts, "")...) }
+	return selects(w.Applications, app.Metadata.Name) || selects(w.Namespaces, d.Namespace) || selects(w.Clusters, d.Name, d.Server)
 }
 
 // anyGlob reports whether one of the patterns matches one of the texts. Invalid patterns match
@@ -59,13 +62,8 @@ func (w syncWindow) appliesTo(app application) bool {
 func anyGlob(patterns []string, texts ...string) bool {
 	for _, p := range patterns {
 		match, err := compileGlob(p, globOptions{braces: true})
-		if err != nil {
-			continue
-		}
-		for _, t := range texts {
-			if t != "" && match(t) {
-				return true
-			}
+		if err == nil && slices.ContainsFunc(texts, match) {
+			return true
 		}
 	}
 	return false

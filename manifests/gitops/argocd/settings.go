@@ -217,16 +217,7 @@ func (r *settingsReader) filters(o manifests.Object, key string, values map[stri
 
 func (f resourceFilter) matches(id manifests.ID, d destination) bool {
 	in := func(patterns []string, texts ...string) bool {
-		if len(patterns) == 0 {
-			return true
-		}
-		for _, p := range patterns {
-			match, err := compileGlob(p, globOptions{braces: true})
-			if err == nil && slices.ContainsFunc(texts, match) {
-				return true
-			}
-		}
-		return false
+		return len(patterns) == 0 || anyGlob(patterns, texts...)
 	}
 	servers := []string{d.Server}
 	if d.Name == inClusterName || d.Server == "" {
