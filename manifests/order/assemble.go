@@ -39,13 +39,8 @@ func (g *draft) finish(s *set) *Graph {
 	for n := range order {
 		order[n] = n
 	}
-	// Items are sorted by rank and ID, barriers by creation.
-	slices.SortStableFunc(order, func(x, y int) int {
-		if x < len(g.items) && y < len(g.items) {
-			return cmp.Compare(level[x], level[y])
-		}
-		return cmp.Compare(max(x, len(g.items)-1), max(y, len(g.items)-1))
-	})
+	// Items are sorted by rank and ID. The barriers stay behind them, in the order of their creation.
+	slices.SortStableFunc(order[:len(g.items)], func(x, y int) int { return cmp.Compare(level[x], level[y]) })
 	final := make([]int, len(order))
 	out := &Graph{
 		Nodes:     make([]Node, len(order)),

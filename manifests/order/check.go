@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
@@ -28,12 +29,24 @@ const (
 // check finds objects that any API server would reject: their kind or version is not defined,
 // or their namespace is missing or not allowed. Objects with the same problem are reported
 // together.
-func (s *set) check(o Options) []error {
-	c := checker{set: s, options: o, items: map[cause][]int{}}
-	for i := range s.Items {
-		c.object(i)
+func (s *set) check(o Options) (faults []error) {
+	causes := map[int]cause{}
+	var rejected []int
+	for i, it := range s.Items {
+		if why := s.whyRejected(it, o); why != (cause{}) {
+			causes[i] = why
+			rejected = append(rejected, i)
+		}
 	}
-	return append(c.faults(), s.outlines(o)...)
+	for _, items := range text.Group(rejected, func(i int) cause { return causes[i] }) {
+		why := causes[items[0]]
+		err := errors.New(why.before + s.sample(items) + agreeing(why.after, len(items)))
+		if why.undefined {
+			err = &undefinedError{err}
+		}
+		faults = append(faults, err)
+	}
+	return append(faults, s.outlines(o)...)
 }
 
 // cause is a problem that several objects can share. The names of the objects are inserted
@@ -42,32 +55,6 @@ type cause struct {
 	before, after string
 	// undefined is true if the kind is not defined.
 	undefined bool
-}
-
-type checker struct {
-	set     *set
-	options Options
-	causes  []cause
-	items   map[cause][]int
-}
-
-func (c *checker) complain(i int, why cause) {
-	if len(c.items[why]) == 0 {
-		c.causes = append(c.causes, why)
-	}
-	c.items[why] = append(c.items[why], i)
-}
-
-func (c *checker) faults() []error {
-	out := make([]error, 0, len(c.causes))
-	for _, why := range c.causes {
-		err := errors.New(why.before + c.set.sample(c.items[why]) + agreeing(why.after, len(c.items[why])))
-		if why.undefined {
-			err = &undefinedError{err}
-		}
-		out = append(out, err)
-	}
-	return out
 }
 
 // agreeing changes the verb of a message to plural if there are several objects.
@@ -88,39 +75,38 @@ func (s *set) sample(items []int) string {
 	return text.AndMore(s.Items[items[0]].Where(), len(items))
 }
 
-func (c *checker) object(i int) {
-	it := c.set.Items[i]
+// whyRejected returns the first problem of an object, or the zero value if it has none.
+func (s *set) whyRejected(it *index.Item, o Options) cause {
 	if it.ID.Kind == "" || it.GetName() == "" {
-		c.complain(i, cause{after: " has no kind or no metadata.name. Only hooks can have a generateName instead"})
-		return
+		return cause{after: " has no kind or no metadata.name. Only hooks can have a generateName instead"}
 	}
 	for _, key := range []string{"annotations", "labels"} {
 		if _, _, err := unstructured.NestedStringMap(it.Raw, "metadata", key); err != nil {
-			c.complain(i, cause{after: " has a value in metadata." + key + " that is not a string. Quote it"})
-			return
+			return cause{after: " has a value in metadata." + key + " that is not a string. Quote it"}
 		}
 	}
-	sc, problem := c.set.scope(it.GVK, c.options)
+	sc, problem := s.scope(it.GVK, o)
 	if gk := it.GVK.GroupKind(); it.ID.Namespace == "" && problem == undefined(gk, "") {
 		problem = undefined(gk, ":cluster")
 	}
 	switch {
 	case problem != cause{}:
-		c.complain(i, problem)
+		return problem
 	case sc == clusterScope && it.ID.Namespace != "":
-		c.complain(i, cause{after: " is cluster-scoped and cannot have a metadata.namespace. Remove the namespace"})
+		return cause{after: " is cluster-scoped and cannot have a metadata.namespace. Remove the namespace"}
 	case sc == namespacedScope && it.ID.Namespace == "":
-		c.complain(i, cause{after: " has no metadata.namespace. " +
-			"Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace"})
-	case it.ID.Namespace != "" && !c.namespaceExists(it.ID.Namespace):
-		c.complain(i, cause{before: "namespace " + it.ID.Namespace + " not found in the repository. Add a Namespace. Needed by "})
+		return cause{after: " has no metadata.namespace. " +
+			"Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace"}
+	case it.ID.Namespace != "" && !s.namespaceExists(it.ID.Namespace, o):
+		return cause{before: "namespace " + it.ID.Namespace + " not found in the repository. Add a Namespace. Needed by "}
 	}
+	return cause{}
 }
 
-func (c *checker) namespaceExists(name string) bool {
-	return builtin.Namespace(name) || c.set.namespace(name) >= 0 || c.set.namespaceMaker(name) >= 0 ||
-		openshift.Namespace(name) && c.options.onOpenShift() ||
-		c.options.ExistingNamespace != nil && c.options.ExistingNamespace(name)
+func (s *set) namespaceExists(name string, o Options) bool {
+	return builtin.Namespace(name) || s.namespace(name) >= 0 || s.namespaceMaker(name) >= 0 ||
+		openshift.Namespace(name) && o.onOpenShift() ||
+		o.ExistingNamespace != nil && o.ExistingNamespace(name)
 }
 
 // scope returns the scope of a kind, or the cause why it does not exist.

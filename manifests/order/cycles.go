@@ -1,17 +1,19 @@
 package order
 
-import "github.com/refloat-dev/refloat/manifests"
+import (
+	"slices"
 
-// partition contains the strongly connected components of a graph.
-type partition struct {
-	id   []int // component of each node
-	size []int // number of nodes in each component
-	self bool  // true if an edge connects a node to itself
-}
+	"github.com/refloat-dev/refloat/manifests"
+)
 
-func cyclic(p partition) bool {
-	return p.self || len(p.size) < len(p.id) // some nodes share a component
-}
+// partition has, for each node, the sorted members of its strongly connected component.
+type partition [][]int
+
+// together reports whether two nodes are in the same component.
+func (p partition) together(a, b int) bool { return p[a][0] == p[b][0] }
+
+// onCycle reports whether a link is part of a cycle.
+func (p partition) onCycle(l link) bool { return p.together(l.from, l.to) }
 
 // adjacency returns the outgoing links of each node.
 func adjacency(nodes int, links []link) [][]int {
@@ -22,93 +24,54 @@ func adjacency(nodes int, links []link) [][]int {
 	return out
 }
 
-// components uses Tarjan's algorithm. Its recursion is as deep as the longest chain of objects.
-// The stack of a goroutine has room for millions of them.
+// components uses Kosaraju's algorithm: one search along the links, and one against them.
 func components(nodes int, links []link) partition {
-	t := tarjan{
-		links: links, out: adjacency(nodes, links),
-		order: make([]int, nodes), low: make([]int, nodes), onStack: make([]bool, nodes),
-		p: partition{id: make([]int, nodes)},
-	}
-	for _, l := range links {
-		t.p.self = t.p.self || l.from == l.to
-	}
+	after := successors(nodes, links)
+	seen := make([]bool, nodes)
+	var finished []int
 	for n := range nodes {
-		if t.order[n] == 0 {
-			t.visit(n)
+		finished = appendReached(finished, n, after, seen)
+	}
+	clear(seen)
+	before := predecessors(nodes, links)
+	p := make(partition, nodes)
+	for _, root := range slices.Backward(finished) {
+		members := appendReached(nil, root, before, seen)
+		slices.Sort(members)
+		for _, n := range members {
+			p[n] = members
 		}
 	}
-	return t.p
+	return p
 }
 
-type tarjan struct {
-	links   []link
-	out     [][]int
-	order   []int // starting at 1; 0 means not visited
-	low     []int
-	onStack []bool
-	stack   []int
-	count   int
-	p       partition
-}
-
-func (t *tarjan) visit(n int) {
-	t.count++
-	t.order[n], t.low[n] = t.count, t.count
-	t.stack = append(t.stack, n)
-	t.onStack[n] = true
-	for _, k := range t.out[n] {
-		to := t.links[k].to
-		if t.order[to] == 0 {
-			t.visit(to)
-			t.low[n] = min(t.low[n], t.low[to])
-		} else if t.onStack[to] {
-			t.low[n] = min(t.low[n], t.order[to])
-		}
+// appendReached searches depth first, and appends each new node when its search is finished. The recursion is as deep
+// as the longest chain of objects. The stack of a goroutine has room for millions of them.
+func appendReached(reached []int, node int, next [][]int, seen []bool) []int {
+	if seen[node] {
+		return reached
 	}
-	if t.low[n] == t.order[n] {
-		t.close(n)
+	seen[node] = true
+	for _, n := range next[node] {
+		reached = appendReached(reached, n, next, seen)
 	}
-}
-
-// close removes a finished component from the stack.
-func (t *tarjan) close(root int) {
-	size := 0
-	for {
-		n := t.stack[len(t.stack)-1]
-		t.stack = t.stack[:len(t.stack)-1]
-		t.onStack[n] = false
-		t.p.id[n] = len(t.p.size)
-		size++
-		if n == root {
-			break
-		}
-	}
-	t.p.size = append(t.p.size, size)
+	return append(reached, node)
 }
 
 // maxStarts limits the nodes of a component from which the shortest cycle is searched.
 const maxStarts = 256
 
 // shortestCycles returns a shortest cycle for each component, as links.
-func shortestCycles(nodes int, links []link) [][]int {
+func shortestCycles(nodes int, links []link) (paths [][]int) {
 	comp := components(nodes, links)
-	members := map[int][]int{}
-	var found []int
-	for n, c := range comp.id {
-		if comp.size[c] > 1 {
-			if len(members[c]) == 0 {
-				found = append(found, c)
-			}
-			members[c] = append(members[c], n)
-		}
-	}
 	out := adjacency(nodes, links)
-	paths := make([][]int, 0, len(found))
-	for _, c := range found {
+	for node, members := range comp {
+		if len(members) == 1 || node != members[0] { // each component is searched once
+			continue
+		}
 		var best []int
-		inComponent := func(n int) bool { return comp.id[n] == c }
-		for _, start := range members[c][:min(len(members[c]), maxStarts)] {
+		inComponent := func(n int) bool { return comp.together(n, node) }
+		for _, start := range members[:min(len(members), maxStarts)] {
 			if path := shortestPath(start, start, links, out, inComponent); best == nil || len(path) < len(best) {
 				best = path
 			}
@@ -150,6 +113,15 @@ func predecessors(nodes int, links []link) [][]int {
 	out := make([][]int, nodes)
 	for _, l := range links {
 		out[l.to] = append(out[l.to], l.from)
+	}
+	return out
+}
+
+// successors returns the nodes that depend on each node.
+func successors(nodes int, links []link) [][]int {
+	out := make([][]int, nodes)
+	for _, l := range links {
+		out[l.from] = append(out[l.from], l.to)
 	}
 	return out
 }

@@ -120,12 +120,9 @@ func (o *declaredOrder) moveFirst() {
 // pullForward moves the dependencies of hard edges to the earliest place that needs them, if
 // necessary to another unit. It does the same for their own dependencies.
 func (o *declaredOrder) pullForward() {
-	needs := map[int][]int{}
-	for _, l := range o.graph.strong {
-		needs[l.to] = append(needs[l.to], l.from)
-	}
+	needs := predecessors(o.graph.nodes(), o.graph.strong)
 	declared, by := slices.Clone(o.place), map[int]int{}
-	queue := make([]int, 0, len(needs))
+	var queue []int
 	for i := range o.Items {
 		if len(needs[i]) > 0 && !o.graph.late[i] {
 			queue = append(queue, i)
@@ -173,7 +170,7 @@ func (o *declaredOrder) chain(unit string, places map[place][]int) {
 				reason = "needed first, regardless of its own wave"
 			}
 			gate := Ready
-			if rules := o.Items[i].Rules; rules != nil && rules.NotAwaited || o.approvedLater(i) {
+			if o.Items[i].EffectiveRules().NotAwaited || o.approvedLater(i) {
 				gate = Applied
 			}
 			o.graph.need(done, i, gate, Declared, reason)
@@ -279,7 +276,7 @@ func (o *declaredOrder) end(u manifests.Unit, start int, members []int, definiti
 	}
 	for _, i := range members {
 		g := gate
-		if rules := o.Items[i].Rules; rules != nil && rules.Hook != nil {
+		if o.Items[i].IsHook() {
 			g = Ready // a hook must finish its work
 		}
 		delegated, inner := definitions[i]
@@ -311,10 +308,7 @@ func (o *declaredOrder) handedLast() {
 	if len(o.whole) == 0 {
 		return
 	}
-	after := make([][]int, o.graph.nodes())
-	for _, l := range o.graph.with(o.graph.strong, handover) {
-		after[l.from] = append(after[l.from], l.to)
-	}
+	after := successors(o.graph.nodes(), o.graph.with(o.graph.strong, handover))
 	behind := manifests.Reachable(o.whole, func(n int) []int { return after[n] })
 	var rest []int
 	for i := range o.Items {

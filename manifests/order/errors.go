@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -19,15 +20,11 @@ func (f Faults) Error() string {
 	if len(f) == 1 {
 		return f[0].Error()
 	}
-	var b strings.Builder
-	b.WriteString(f.title())
-	for _, e := range f[:min(len(f), maxPrinted)] {
-		b.WriteString("\n- " + strings.ReplaceAll(e.Error(), "\n", "\n  "))
+	var lines []string
+	for _, e := range f {
+		lines = append(lines, strings.ReplaceAll(e.Error(), "\n", "\n  "))
 	}
-	if more := len(f) - maxPrinted; more > 0 {
-		fmt.Fprintf(&b, "\n- and %d more", more)
-	}
-	return b.String()
+	return f.title() + "\n- " + strings.Join(text.First(lines, maxPrinted), "\n- ")
 }
 
 func (f Faults) title() string {
@@ -72,7 +69,8 @@ type CycleStep struct {
 	Reason string
 }
 
-func (s CycleStep) name() string {
+// Name returns the description of the barrier, or else the ID of the object.
+func (s CycleStep) Name() string {
 	if s.Barrier != "" {
 		return s.Barrier
 	}
@@ -84,9 +82,9 @@ func (c *CycleError) Error() string {
 	var b strings.Builder
 	b.WriteString("dependency cycle:")
 	for i, s := range c.Steps {
-		fmt.Fprintf(&b, "\n  %s", s.Origin.Describe(s.name()))
+		fmt.Fprintf(&b, "\n  %s", s.Origin.Describe(s.Name()))
 		next := c.Steps[(i+1)%len(c.Steps)]
-		fmt.Fprintf(&b, "\n    after %s: %s (%s)", next.name(), s.Reason, strings.ToLower(string(s.Kind)))
+		fmt.Fprintf(&b, "\n    after %s: %s (%s)", next.Name(), s.Reason, strings.ToLower(string(s.Kind)))
 	}
 	b.WriteString("\n  remove one of the declared dependencies")
 	return b.String()

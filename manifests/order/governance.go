@@ -31,10 +31,7 @@ func namespaceLimits(s *set, g *draft) {
 		}
 	}
 	for ns, limits := range sortedmap.All(rules) {
-		var governed []int
-		for _, w := range s.Selected(ns, labels.Everything(), nil) {
-			governed = append(governed, w.At)
-		}
+		governed := podPositions(s.Selected(ns, labels.Everything(), nil))
 		g.join(governed, limits, Applied, governance,
 			text.Count(len(limits), "object")+" with limits for namespace "+ns, "namespace limits")
 	}

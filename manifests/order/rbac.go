@@ -4,6 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 )
@@ -19,21 +20,9 @@ func permissions(s *set, g *draft) {
 			granted[a] = append(granted[a], it.At)
 		}
 	}
-	users := map[manifests.ID][]int{}
-	var accounts []manifests.ID
-	for _, w := range s.Workloads {
-		a := w.Account()
-		if len(granted[a]) == 0 {
-			continue
-		}
-		if len(users[a]) == 0 {
-			accounts = append(accounts, a)
-		}
-		users[a] = append(users[a], w.At)
-	}
-	for _, a := range accounts {
-		g.join(users[a], granted[a], Applied, reference,
-			"permissions of "+a.String(), "permissions")
+	for _, workloads := range text.Group(s.Workloads, (*index.Workload).Account) {
+		account := workloads[0].Account()
+		g.join(podPositions(workloads), granted[account], Applied, reference, "permissions of "+account.String(), "permissions")
 	}
 }
 

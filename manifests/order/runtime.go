@@ -90,10 +90,7 @@ func installedKinds(s *set, g *draft, declared *declaredOrder, o Options) {
 // startChecks makes an operator wait for the CRDs that it looks for only at its start. It skips CRDs
 // that wait for pods, because those may need the operator for their network.
 func startChecks(s *set, g *draft) {
-	pods := make([]int, len(s.Workloads))
-	for i, w := range s.Workloads {
-		pods[i] = w.At
-	}
+	pods := podPositions(s.Workloads)
 	for _, operator := range kinds.Controllers() {
 		check := operator.NeedsAtStart
 		if check == nil {

@@ -96,3 +96,11 @@ func positions(items []*index.Item) (nodes []int) {
 	}
 	return nodes
 }
+
+// podPositions is like positions for workloads.
+func podPositions(workloads []*index.Workload) (nodes []int) {
+	for _, w := range workloads {
+		nodes = append(nodes, w.At)
+	}
+	return nodes
+}

@@ -42,7 +42,7 @@ func (s *settler) settle() {
 // stronger ones. Usually there is no cycle, and one check is enough.
 func (s *settler) dropCycles() {
 	all := slices.Concat(s.strong, s.soft)
-	if !cyclic(components(s.nodes(), all)) {
+	if !slices.ContainsFunc(all, components(s.nodes(), all).onCycle) {
 		return
 	}
 	kept := append([]link{}, s.strong...)
@@ -56,7 +56,7 @@ func (s *settler) dropCycles() {
 		}
 		next := slices.Clip(kept)
 		for _, l := range trial[len(kept):] {
-			if comp.id[l.from] == comp.id[l.to] {
+			if comp.onCycle(l) {
 				dropped = append(dropped, l)
 				continue
 			}
@@ -100,23 +100,15 @@ func (s *settler) report(dropped []link, but func(link) string) {
 		from   int
 		reason string
 	}
-	groups := map[cause][]link{}
-	var causes []cause
-	for _, l := range dropped {
-		c := cause{l.from, l.reason}
-		if len(groups[c]) == 0 {
-			causes = append(causes, c)
-		}
-		groups[c] = append(groups[c], l)
-	}
-	for n, c := range causes {
+	groups := text.Group(dropped, func(l link) cause { return cause{l.from, l.reason} })
+	for n, group := range groups {
 		if n == maxPrinted {
-			s.warn("and %s", text.Count(len(causes)-n, "more such warning"))
+			s.warn("and %s", text.Count(len(groups)-n, "more such warning"))
 			return
 		}
-		first := groups[c][0]
+		first := group[0]
 		s.warn("%s should wait for %s, but %s. This dependency is ignored",
-			text.AndMore(s.name(first.to), len(groups[c])), s.because(first.from, first.reason), but(first))
+			text.AndMore(s.name(first.to), len(group)), s.because(first.from, first.reason), but(first))
 	}
 }
 
@@ -129,56 +121,45 @@ const maxUntangled = 512
 func (s *settler) untangle(st strength, kept []link, comp partition) (dropped []link, changed bool) {
 	var before [][]int // the dependencies of each node
 	for _, j := range s.joins {
-		own := comp.id[j.middle]
-		if j.strength != st || comp.size[own] == 1 {
+		if j.strength != st || len(comp[j.middle]) == 1 {
 			continue
 		}
 		if before == nil {
 			before = predecessors(s.nodes(), kept)
 		}
-		out := map[string]*subset{}
-		var keys []string
+		awaited := map[int][]int{} // the dependents of the barrier that each member waits for
+		var tangled []int
 		for _, f := range j.from {
-			if comp.id[f] != own || s.untangled == maxUntangled {
+			if !comp.together(f, j.middle) || s.untangled == maxUntangled {
 				continue
 			}
 			s.untangled++
-			first := among(j.to, f, before)
-			if len(first) == 0 {
-				continue
+			awaited[f] = among(j.to, f, before)
+			if len(awaited[f]) > 0 {
+				tangled = append(tangled, f)
 			}
-			key := fmt.Sprint(first)
-			if out[key] == nil {
-				out[key] = &subset{first: first}
-				keys = append(keys, key)
-			}
-			out[key].from = append(out[key].from, f)
 		}
-		for _, key := range keys {
+		for _, members := range text.Group(tangled, func(f int) string { return fmt.Sprint(awaited[f]) }) {
 			changed = true
-			dropped = append(dropped, s.split(j, out[key])...)
+			dropped = append(dropped, s.split(j, members, awaited[members[0]])...)
 		}
 	}
 	return dropped, changed
 }
 
-// subset contains members of a barrier (from) that wait for the same dependents of the barrier
-// (first).
-type subset struct{ from, first []int }
-
-// split removes a subset from a barrier and returns the dropped edges.
-func (s *settler) split(j joined, part *subset) []link {
-	gone := sets.New(part.from...)
+// split removes members from a barrier that wait for the same dependents of it (first). It returns the dropped edges.
+func (s *settler) split(j joined, members, first []int) []link {
+	gone := sets.New(members...)
 	s.soft = slices.DeleteFunc(s.soft, func(l link) bool { return l.to == j.middle && gone.Has(l.from) })
 	var dropped []link
-	for _, f := range part.from {
-		for _, t := range part.first {
+	for _, f := range members {
+		for _, t := range first {
 			dropped = append(dropped, link{from: f, to: t, gate: j.gate, kind: Inferred, reason: j.reason, strength: j.strength})
 		}
 	}
-	free := slices.DeleteFunc(slices.Clone(j.to), func(t int) bool { return slices.Contains(part.first, t) })
+	free := slices.DeleteFunc(slices.Clone(j.to), func(t int) bool { return slices.Contains(first, t) })
 	if len(free) > 0 {
-		s.join(free, part.from, j.gate, j.strength, j.description, j.reason)
+		s.join(free, members, j.gate, j.strength, j.description, j.reason)
 	}
 	return dropped
 }

@@ -23,8 +23,7 @@ type units struct {
 
 // readUnits returns an error for units with the same name, missing dependencies and cycles.
 func readUnits(list []manifests.Unit) (*units, []error) {
-	u := &units{list: list, index: make(map[string]int, len(list)),
-		dependants: make([][]int, len(list)), waits: make([]map[int]bool, len(list))}
+	u := &units{list: list, index: make(map[string]int, len(list)), waits: make([]map[int]bool, len(list))}
 	var faults []error
 	for i, unit := range list {
 		if first, taken := u.index[unit.Name]; taken {
@@ -48,6 +47,7 @@ func readUnits(list []manifests.Unit) (*units, []error) {
 	}
 	u.level = levels(len(list), len(list), links)
 	u.before = predecessors(len(list), links)
+	u.dependants = successors(len(list), links)
 	return u, nil
 }
 
@@ -63,7 +63,6 @@ func (u *units) links() (links []link, faults []error) {
 				faults = append(faults, fmt.Errorf("%s: %s refers to the unit itself. Remove the dependency", whereUnit(unit), d.Reason))
 			default:
 				links = append(links, link{from: on, to: i, gate: Ready, kind: Declared, reason: d.Reason})
-				u.dependants[on] = append(u.dependants[on], i)
 			}
 		}
 	}

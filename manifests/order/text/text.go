@@ -37,7 +37,7 @@ func Write(w io.Writer, v order.View) error {
 	if len(v.Warnings) > 0 {
 		p.line("Warnings")
 		for _, text := range v.Warnings {
-			p.line("  - " + text)
+			p.line("  - %s", text)
 		}
 	}
 	return p.w.Flush()
@@ -49,7 +49,8 @@ type printer struct {
 
 // line removes trailing spaces, which padding adds. The buffered writer keeps errors until
 // Flush.
-func (p *printer) line(s string) {
+func (p *printer) line(format string, args ...any) {
+	s := fmt.Sprintf(format, args...)
 	_, _ = p.w.WriteString(strings.TrimRight(s, " ") + "\n")
 }
 
@@ -58,8 +59,8 @@ func (p *printer) legend(v order.View) {
 	for _, w := range v.Waves {
 		total += len(w.Objects)
 	}
-	p.line(fmt.Sprintf("%s in %s. Each object is applied after the objects listed below it.",
-		words.Count(total, "object"), words.Count(len(v.Waves), "wave")))
+	p.line("%s in %s. Each object is applied after the objects listed below it.",
+		words.Count(total, "object"), words.Count(len(v.Waves), "wave"))
 	p.line("")
 }
 
@@ -74,9 +75,9 @@ func (p *printer) units(v order.View) {
 			if u.Input.Name != "" {
 				content = "left to Flux (needs " + name(u.Input) + ")"
 			}
-			p.line(fmt.Sprintf("  %-*s  %s  %s", width, u.Name, content, u.Origin))
+			p.line("  %-*s  %s  %s", width, u.Name, content, u.Origin)
 			for _, d := range u.After {
-				p.line(fmt.Sprintf("    after %s  %s", d.Unit, d.Reason))
+				p.line("    after %s  %s", d.Unit, d.Reason)
 			}
 		}
 		p.line("")
@@ -84,18 +85,18 @@ func (p *printer) units(v order.View) {
 	if len(v.LeftOut) > 0 {
 		p.line("Not applied")
 		for _, o := range v.LeftOut {
-			p.line(fmt.Sprintf("  skipped: %s  %s", name(o.ID), o.Origin)) // so that the line cannot be taken for one of a wave
+			p.line("  skipped: %s  %s", name(o.ID), o.Origin) // so that the line cannot be taken for one of a wave
 		}
 		p.line("")
 	}
 }
 
 func (p *printer) wave(w order.WaveView) {
-	p.line(fmt.Sprintf("Wave %d (%s)", w.Number, words.Count(len(w.Objects), "object")))
+	p.line("Wave %d (%s)", w.Number, words.Count(len(w.Objects), "object"))
 	width := columnWidth(w.Objects, func(o order.ObjectView) string { return name(o.ID) })
-	for _, b := range group(w.Objects) {
+	for _, b := range words.Group(w.Objects, signature) {
 		for _, o := range b {
-			p.line(fmt.Sprintf("  %-*s  %s", width, name(o.ID), o.Origin))
+			p.line("  %-*s  %s", width, name(o.ID), o.Origin)
 		}
 		p.needs(b[0].After, len(b))
 	}
@@ -117,24 +118,7 @@ func dependency(n order.NeedView) string {
 	return n.Barrier
 }
 
-// group combines objects with the same kind and dependencies. The blocks are in the order of
-// their first objects.
-func group(all []order.ObjectView) [][]order.ObjectView {
-	at := map[string]int{}
-	var out [][]order.ObjectView
-	for _, o := range all {
-		key := signature(o)
-		k, ok := at[key]
-		if !ok {
-			k = len(out)
-			at[key] = k
-			out = append(out, nil)
-		}
-		out[k] = append(out[k], o)
-	}
-	return out
-}
-
+// signature is equal for objects with the same kind and dependencies, which are printed as one block.
 func signature(o order.ObjectView) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\x00%s", o.Kind, o.Group)
@@ -152,7 +136,7 @@ func (p *printer) needs(needs []order.NeedView, waiting int) {
 	rows := p.rows(needs)
 	width := columnWidth(rows, func(r [2]string) string { return r[0] })
 	for _, r := range rows {
-		p.line(fmt.Sprintf("    %s %-*s  %s", word, width, r[0], r[1]))
+		p.line("    %s %-*s  %s", word, width, r[0], r[1])
 	}
 }
 
@@ -191,7 +175,7 @@ func because(n order.NeedView) string {
 }
 
 func (p *printer) barrier(b order.BarrierView) {
-	p.line(fmt.Sprintf("Barrier: %s", b.Description))
+	p.line("Barrier: %s", b.Description)
 	needs := slices.Clone(b.After)
 	slices.SortStableFunc(needs, func(a, c order.NeedView) int { return strings.Compare(kindOf(a), kindOf(c)) })
 	p.needs(needs, 1)
