@@ -3,7 +3,6 @@ package lint
 import (
 	"encoding/base64"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
@@ -45,7 +45,7 @@ func addOns(c *checker) {
 
 // withoutNamespace returns the built-in kinds of the objects in a ConfigMap or Secret that lack their namespace.
 func withoutNamespace(file *item) []string {
-	found := map[string]bool{}
+	var found []string
 	for _, field := range []string{"data", "stringData"} {
 		for _, content := range nested.StringMap(file.Raw, field) {
 			if plain, err := base64.StdEncoding.DecodeString(content); err == nil && file.Is(index.Secret) && field == "data" {
@@ -54,10 +54,10 @@ func withoutNamespace(file *item) []string {
 			documents := yaml.NewYAMLToJSONDecoder(strings.NewReader(content))
 			for u := (unstructured.Unstructured{}); documents.Decode(&u.Object) == nil; u.Object = nil {
 				if k := builtin.Lookup(u.GroupVersionKind().GroupKind()); k != nil && k.Namespaced && u.GetNamespace() == "" {
-					found[u.GetKind()] = true
+					found = append(found, u.GetKind())
 				}
 			}
 		}
 	}
-	return slices.Sorted(maps.Keys(found))
+	return text.Distinct(found)
 }

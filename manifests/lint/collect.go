@@ -86,9 +86,10 @@ type cause struct {
 
 func (f finding) about(items []*item) Finding {
 	r := rule(f.rule)
+	sample := text.AndMore(items[0].ID.String(), len(items))
 	out := Finding{
 		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].ID, Origin: items[0].Origin,
-		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample(items)), Why: cmp.Or(f.why, r.Why),
+		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample), Why: cmp.Or(f.why, r.Why),
 		Fix: cmp.Or(f.fix, r.Fix), Limit: f.limit, missing: f.missing,
 	}
 	if len(f.by) > 0 {
@@ -107,9 +108,10 @@ func (f finding) about(items []*item) Finding {
 	return out
 }
 
-// sample returns the name of the first object and the number of the others.
-func sample(items []*item) string {
-	return text.AndMore(items[0].ID.String(), len(items))
+// withoutObject returns a finding about a place, with the severity and the advice of its rule.
+func withoutObject(name string, at manifests.Origin, message string) Finding {
+	r := rule(name)
+	return Finding{Rule: name, Severity: r.Severity, Origin: at, Message: message, Why: r.Why, Fix: r.Fix}
 }
 
 // ignores reports whether the annotation of the object suppresses a rule.

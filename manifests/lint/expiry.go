@@ -52,10 +52,6 @@ func expiring(c *checker) {
 		return
 	}
 	served := caBundles(c)
-	rendered := map[manifests.ID]bool{}
-	for _, u := range c.in.Units {
-		rendered[u.Definition] = !u.Delegated()
-	}
 	for _, it := range c.Items {
 		if it.NeverWritten() {
 			continue
@@ -63,7 +59,7 @@ func expiring(c *checker) {
 		stated(c, it, it.ID.String())
 		switch {
 		case it.Is(index.CRD), it.Is(index.APIService), it.Is(index.MutatingWebhooks), it.Is(index.ValidatingWebhooks): // see caBundles
-		case rendered[it.ID]: // the values of a release are found in its objects
+		case c.expanded[it.ID]: // the values of a release are found in its objects
 		case it.Is(sealedSecretKind):
 			datesIn(c, it, it.ID.String(), it.Beside(index.Secret, it.ID.Name), expiry.Data(c.unsealed[it]), served)
 		case !sealingKey(c, it):

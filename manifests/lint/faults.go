@@ -117,26 +117,25 @@ func fileFaults(c *checker) {
 		if unfetched && mirroredAddress(c, fetch.URL) {
 			name = manifests.NotChecked // lint does not have the credentials of a plan's mirror
 		}
-		r := rule(name)
+		out := withoutObject(name, f.Origin, strings.ReplaceAll(f.Message, "\n", " "))
+		out.Subject = sharedCause(obstacle)
+		out.chart = errors.Is(f.Err, errChartSkipped)
 		switch {
 		case name == manifests.MissingDependency && slices.ContainsFunc(c.Items, func(it *item) bool {
 			return it.Origin.File == f.File && len(fluxDependencies(it)) > 0
 		}):
 			continue // dependsOn reports it with the object
 		case f.Fix != "":
-			r.Fix = f.Fix
+			out.Fix = f.Fix
 		case name == manifests.NotChecked:
-			r.Fix = uncheckedFix(obstacle)
+			out.Fix = uncheckedFix(obstacle)
 		case unfetched:
-			r.Fix = "Check the address, name and version of the chart, and its credentials."
+			out.Fix = "Check the address, name and version of the chart, and its credentials."
 		case errors.As(f.Err, new(*helm.TemplateError)):
-			r.Fix = "Correct the template, or set the value that it needs. helm template shows the same error."
+			out.Fix = "Correct the template, or set the value that it needs. helm template shows the same error."
 		case name == "invalid-manifest" && strings.HasPrefix(strings.ToLower(path.Base(f.File)), "kustomization"):
-			r.Fix = "Change the kustomization or the files that it lists, until kustomize build " + path.Dir(f.File) + " works."
+			out.Fix = "Change the kustomization or the files that it lists, until kustomize build " + path.Dir(f.File) + " works."
 		}
-		c.found = append(c.found, Finding{
-			Rule: name, Severity: r.Severity, Subject: sharedCause(obstacle), Origin: f.Origin,
-			Message: strings.ReplaceAll(f.Message, "\n", " "), Why: r.Why, Fix: r.Fix, chart: errors.Is(f.Err, errChartSkipped),
-		})
+		c.found = append(c.found, out)
 	}
 }

@@ -2,10 +2,8 @@ package lint
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
@@ -33,9 +31,8 @@ func refusedDefinitions(c *checker, graph *order.Graph) {
 // appliedByFlux reports whether a Flux Kustomization applies the object on a new cluster.
 func appliedByFlux(c *checker, it *item) bool {
 	ssa := it.Annotations["kustomize.toolkit.fluxcd.io/ssa"] // its values can keep Flux from applying it again
-	return ssa == "" && c.uninstalled(index.FluxKustomization) == nil && slices.ContainsFunc(c.in.Units, func(u manifests.Unit) bool {
-		return u.Name == it.Origin.Unit && u.Definition.GroupKind() == index.FluxKustomization
-	})
+	definition := c.units[it.Origin.Unit].Definition
+	return ssa == "" && c.uninstalled(index.FluxKustomization) == nil && definition.GroupKind() == index.FluxKustomization
 }
 
 // narrowed reports whether the policy or its binding was changed to exempt some objects.

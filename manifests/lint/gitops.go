@@ -79,12 +79,10 @@ func missingControllers(c *checker) {
 		if !op.Required {
 			continue
 		}
-		var used []*item
-		for _, it := range c.Items {
-			if _, defined := c.Definition(it.ID.GroupKind()); defined && op.Handles.Match(it.ID.GroupKind()) {
-				used = append(used, it)
-			}
-		}
+		used := where(c.Items, func(it *item) bool {
+			_, defined := c.Definition(it.ID.GroupKind())
+			return defined && op.Handles.Match(it.ID.GroupKind())
+		})
 		if len(used) > 0 && !slices.ContainsFunc(c.workloads, func(w *workload) bool { return runs(w, op) }) {
 			c.reportAll(used, finding{rule: "missing-controller", subject: op.Name, by: c.brings("", waitingFor(c, used)...),
 				message: fmt.Sprintf("%s is missing, which {} needs", op.Name)})

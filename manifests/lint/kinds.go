@@ -10,38 +10,37 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/decay/removals"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
-// groups collects the items for each rule and subject. The first finding stands for all of them.
+// groups collects the items for each rule, subject and unit. The first finding stands for all of them.
 type groups map[string]*group
 
 type group struct {
 	finding
-	byUnit map[string][]*item
+	items []*item
 }
 
 func (g groups) add(it *item, f finding) {
 	key := f.rule + "\x00" + f.subject
+	if !f.once {
+		key += "\x00" + it.Origin.Unit
+	}
 	if g[key] == nil {
-		g[key] = &group{f, map[string][]*item{}}
+		g[key] = &group{finding: f}
 	}
-	unit := it.Origin.Unit
-	if f.once {
-		unit = ""
-	}
-	g[key].byUnit[unit] = append(g[key].byUnit[unit], it)
+	g[key].items = append(g[key].items, it)
 }
 
 func (g groups) report(c *checker) {
 	for _, group := range sortedmap.All(g) {
-		for _, items := range sortedmap.All(group.byUnit) {
-			c.reportAll(items, group.finding)
-		}
+		c.reportAll(group.items, group.finding)
 	}
 }
 
@@ -64,8 +63,8 @@ func unknownKinds(c *checker) {
 // kindProblem returns the problem with the kind, version or scope of an object.
 func kindProblem(c *checker, it *item) (finding, bool) {
 	gk, version := it.ID.GroupKind(), it.GVK.Version
-	if r, ok := removalOf(c, it.GVK); ok && (c.release >= r.in || lookup(gk, version) == nil) {
-		return removedVersion(c, it, r)
+	if r, ok := removalOf(c, it.GVK); ok && (c.release >= minor(r.In) || !hasVersion(it.GVK)) {
+		return removedVersion(c, it, r), true
 	}
 	if namespaced, ok := c.known[gk]; ok {
 		return scoped(it, namespaced)
@@ -89,7 +88,7 @@ func kindProblem(c *checker, it *item) (finding, bool) {
 			rule:    "version-not-served",
 			message: fmt.Sprintf("version %s of {} is not served: %s", version, k.Served(c.in.Release, version)),
 		}, true
-	case prerelease(version):
+	case text.ContainsAny(version, "alpha", "beta"):
 		return finding{rule: "api-not-enabled", message: fmt.Sprintf("version %s of {} is disabled by default", version)}, true
 	}
 	return scoped(it, k.Namespaced)
@@ -116,12 +115,10 @@ func undefined(c *checker, it *item) (finding, bool) {
 	return finding{rule: "missing-definition", by: by, once: by != nil, message: "the CRD of {} is missing"}, true
 }
 
-// lookup returns a built-in kind if a supported release has this version of it.
-func lookup(gk schema.GroupKind, version string) *builtin.Kind {
-	if k := builtin.Lookup(gk); k != nil && slices.Contains(k.Versions(""), version) {
-		return k
-	}
-	return nil
+// hasVersion reports whether a supported release has this version of a built-in kind.
+func hasVersion(gvk schema.GroupVersionKind) bool {
+	k := builtin.Lookup(gvk.GroupKind())
+	return k != nil && slices.Contains(k.Versions(""), gvk.Version)
 }
 
 func scoped(it *item, namespaced bool) (finding, bool) {
@@ -139,17 +136,17 @@ func scoped(it *item, namespaced bool) (finding, bool) {
 }
 
 // removedVersion returns the finding for an API version that has been removed, or will be.
-func removedVersion(c *checker, it *item, r removal) (finding, bool) {
-	fix := fmt.Sprintf("Write it as %s.", r.instead)
-	if r.instead == "" {
+func removedVersion(c *checker, it *item, r removals.Row) finding {
+	fix := fmt.Sprintf("Write it as %s.", r.Detail)
+	if r.Detail == "" {
 		fix = "Remove it; there is no replacement."
 	}
-	if c.release >= r.in {
+	if c.release >= minor(r.In) {
 		subject := fmt.Sprintf("apiVersion %s of {}", it.GVK.GroupVersion())
-		return removedIn(c.release, r.in, finding{rule: "removed-api", fix: fix}, subject, "removed"), true
+		return removedIn(c.release, minor(r.In), finding{rule: "removed-api", fix: fix}, subject, "removed")
 	}
 	return finding{rule: "deprecated-api", fix: fix, message: fmt.Sprintf("apiVersion %s of {} will be removed in Kubernetes %s",
-		it.GVK.GroupVersion(), r.in)}, true
+		it.GVK.GroupVersion(), minor(r.In))}
 }
 
 // missingNamespaces finds objects in namespaces that nothing creates.

@@ -2,6 +2,7 @@ package lint
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -182,13 +183,7 @@ func missingKeys(c *checker) {
 		if r.key == "" || r.optional || target == nil || c.bootstrapSecrets[r.to] || filled(c, target) {
 			continue
 		}
-		for _, part := range []string{"data", "stringData", "binaryData"} {
-			if _, ok := nested.Map(target.Raw, part)[r.key]; ok {
-				target = nil
-				break
-			}
-		}
-		if target != nil {
+		if !slices.Contains(dataKeys(target), r.key) {
 			f := finding{rule: "missing-key", subject: r.to.String() + " " + r.key,
 				message: fmt.Sprintf("%s key %s of %s (%s), which has no such key", r.how, r.key, target.ID, target.Origin)}
 			if r.guessed {
@@ -199,10 +194,17 @@ func missingKeys(c *checker) {
 	}
 }
 
+// dataKeys returns the keys of a Secret or ConfigMap.
+func dataKeys(it *item) (names []string) {
+	for _, part := range []string{"data", "stringData", "binaryData"} {
+		names = slices.AppendSeq(names, maps.Keys(nested.Map(it.Raw, part)))
+	}
+	return names
+}
+
 // filled reports whether a controller may add keys to a rendered Secret or ConfigMap.
 func filled(c *checker, it *item) bool {
-	empty := len(nested.Map(it.Raw, "data")) == 0 && len(nested.Map(it.Raw, "stringData")) == 0 && len(nested.Map(it.Raw, "binaryData")) == 0
-	if empty && len(it.Annotations)+len(it.Labels) > 0 {
+	if len(dataKeys(it)) == 0 && len(it.Annotations)+len(it.Labels) > 0 {
 		return true
 	}
 	for key := range it.Annotations {
@@ -233,7 +235,7 @@ func defaultStorage(c *checker) {
 			}
 		}
 	}
-	if len(claims) > 0 && c.brings("") == nil {
+	if c.brings("") == nil {
 		c.reportAll(claims, finding{rule: "default-storage-class", message: "{} needs a default StorageClass, which is missing"})
 	}
 }

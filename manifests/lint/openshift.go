@@ -38,8 +38,8 @@ func subscriptions(c *checker) {
 
 // manualApproval also checks the other Subscriptions in the namespace, because they share one InstallPlan.
 func manualApproval(c *checker, it *item) {
-	all := c.OfKind(openshift.Subscription)
-	at := slices.IndexFunc(all, func(s *item) bool { return s.ID.Namespace == it.ID.Namespace && openshift.Manual(s.Unstructured) })
+	all := c.allIn(it.ID.Namespace, openshift.Subscription)
+	at := slices.IndexFunc(all, func(s *item) bool { return openshift.Manual(s.Unstructured) })
 	if at < 0 || openshift.StartingVersion(it.Unstructured) != "" {
 		return
 	}
@@ -57,8 +57,8 @@ func manualApproval(c *checker, it *item) {
 
 func operatorGroup(c *checker, subscription *item) {
 	ns, count := subscription.ID.Namespace, 0
-	for _, group := range c.OfKind(openshift.OperatorGroup) {
-		if group.ID.Namespace == ns && (ns != openshift.Operators || group.ID.Name != "global-operators") {
+	for _, group := range c.allIn(ns, openshift.OperatorGroup) {
+		if ns != openshift.Operators || group.ID.Name != "global-operators" {
 			count++
 		}
 	}
@@ -111,8 +111,7 @@ func (s *state) mayComeWithOpenShift(id manifests.ID) bool {
 		return true
 	case index.Role, index.ServiceAccount, index.ConfigMap:
 		_, made := s.produced.NamespaceMaker(id.Namespace)
-		beside := func(it *item) bool { return it.ID.Namespace == id.Namespace }
-		return made || openshift.Namespace(id.Namespace) || slices.ContainsFunc(s.OfKind(openshift.Subscription), beside)
+		return made || openshift.Namespace(id.Namespace) || s.allIn(id.Namespace, openshift.Subscription) != nil
 	case index.Secret:
 		operand := func(it *item) bool {
 			return it.ID.Namespace == id.Namespace && s.installedLater(it.ID.GroupKind()) && s.subscribed(it.ID.Group)

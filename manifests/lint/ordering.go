@@ -3,7 +3,7 @@ package lint
 import (
 	"errors"
 	"fmt"
-	"strconv"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -35,28 +35,23 @@ func dependsOn(c *checker) {
 	}
 }
 
-// place is the position of an object in the declared order of its unit.
-type place struct{ phase, wave int }
-
-func (p place) before(q place) bool {
-	return p.phase < q.phase || p.phase == q.phase && p.wave < q.wave
+// inEarlierWave reports whether the declared order of a unit puts one object before another.
+func inEarlierWave(it, other *item) bool {
+	a, b := it.EffectiveRules(), other.EffectiveRules()
+	return a.Phase < b.Phase || a.Phase == b.Phase && a.Wave < b.Wave
 }
 
-// beside returns the name of the place. It includes the phase if the other place has a
-// different one.
-func (p place) beside(other place) string {
-	wave := "wave " + strconv.Itoa(p.wave)
-	if p.phase == other.phase {
-		return wave
-	}
-	return map[int]string{-1: "phase PreSync, ", 0: "phase Sync, ", 1: "phase PostSync, "}[p.phase] + wave
+var phaseNames = map[manifests.Phase]string{
+	manifests.PhaseBefore: "PreSync", manifests.PhaseMain: "Sync", manifests.PhaseAfter: "PostSync",
 }
 
-// placed returns the declared place of an object. It returns false if the object is not part of
-// a normal sync.
-func placed(it *item) (place, bool) {
+// waveName returns the name of an object's wave. It includes the phase if the other object has a different one.
+func waveName(it, other *item) string {
 	rules := it.EffectiveRules()
-	return place{int(rules.Phase), rules.Wave}, !it.NeverWritten()
+	if rules.Phase == other.EffectiveRules().Phase {
+		return fmt.Sprintf("wave %d", rules.Wave)
+	}
+	return fmt.Sprintf("phase %s, wave %d", phaseNames[rules.Phase], rules.Wave)
 }
 
 // waves reports sync waves that put an object before one that it needs.
@@ -89,8 +84,8 @@ func waves(c *checker) {
 // with CreateNamespace=true. Such a namespace is created before all its objects, regardless of
 // their waves.
 func createdByUnit(c *checker, ns *item) bool {
-	at, ok := c.definedAt[ns.Origin.Unit]
-	return ok && at.File != "" && at.File == ns.Origin.File && at.Line == ns.Origin.Line
+	at := c.units[ns.Origin.Unit].Origin
+	return at.File != "" && at.File == ns.Origin.File && at.Line == ns.Origin.Line
 }
 
 // blocking contains kinds that pods need to start.
@@ -103,11 +98,10 @@ func contradiction(c *checker, it, needed *item, severity Severity, how string) 
 	if needed == nil || needed == it || needed.Origin.Unit != it.Origin.Unit || it.EffectiveRules().NotAwaited {
 		return
 	}
-	first, ok := placed(it)
-	second, known := placed(needed)
-	if ok && known && first.before(second) {
+	if !it.NeverWritten() && !needed.NeverWritten() && inEarlierWave(it, needed) {
 		c.report(it, finding{rule: "sync-wave-contradiction", severity: severity, subject: needed.ID.String(),
-			message: fmt.Sprintf("%s goes in %s, but %s %s, which goes in %s", it.ID, first.beside(second), how, needed.ID, second.beside(first))})
+			message: fmt.Sprintf("%s goes in %s, but %s %s, which goes in %s",
+				it.ID, waveName(it, needed), how, needed.ID, waveName(needed, it))})
 	}
 }
 
@@ -147,73 +141,49 @@ func cycles(c *checker) {
 		faults = order.Faults{err}
 	}
 	for _, fault := range faults {
-		orderFault(c, fault)
+		if cycle, ok := errors.AsType[*order.CycleError](fault); ok {
+			reportCycle(c, cycle.Steps)
+		} else {
+			c.found = append(c.found, withoutObject("order-fault", manifests.Origin{}, strings.ReplaceAll(fault.Error(), "\n", " ")))
+		}
 	}
 }
 
-func orderFault(c *checker, fault error) {
-	var cycle *order.CycleError
-	if !errors.As(fault, &cycle) {
-		c.found = append(c.found, Finding{Rule: "order-fault", Severity: Error, Message: strings.ReplaceAll(fault.Error(), "\n", " "),
-			Why: rule("order-fault").Why, Fix: rule("order-fault").Fix})
-		return
-	}
-	path := make([]string, 0, len(cycle.Steps)+1)
+// reportCycle reports a cycle at its object with the lowest ID.
+func reportCycle(c *checker, steps []order.CycleStep) {
+	var path []string
 	var at *item
-	for _, s := range cycle.Steps {
-		name := s.Barrier
-		if name == "" {
-			name = s.ID.String()
-			if it := c.Get(s.ID); it != nil && (at == nil || it.ID.Compare(at.ID) < 0) {
-				at = it
-			}
+	for _, s := range steps {
+		if it := c.Get(s.ID); it != nil && (at == nil || it.ID.Compare(at.ID) < 0) {
+			at = it
 		}
-		path = append(path, fmt.Sprintf("%s (%s)", name, s.Reason))
+		path = append(path, fmt.Sprintf("%s (%s)", s.Name(), s.Reason))
 	}
 	if at == nil { // a cycle of units
-		at = &item{Object: manifests.Object{Origin: cycle.Steps[0].Origin}}
+		at = &item{Object: manifests.Object{Origin: steps[0].Origin}}
 	}
 	c.report(at, finding{rule: "dependency-cycle", message: "these wait for each other: " + strings.Join(path, " → ")})
 }
 
 // fluxCycles reports cycles of dependsOn. Flux waits forever in this case.
 func fluxCycles(c *checker) {
-	const walking, done = 1, 2
-	state := map[*item]int{}
-	var path []*item
-	var visit func(it *item)
-	visit = func(it *item) {
-		state[it] = walking
-		path = append(path, it)
+	visited := map[*item]bool{}
+	var visit func(it *item, path []order.CycleStep)
+	visit = func(it *item, path []order.CycleStep) {
+		visited[it] = true
+		path = append(path, order.CycleStep{ID: it.ID, Reason: "spec.dependsOn"})
 		for _, id := range fluxDependencies(it) {
-			switch next := c.Get(id); {
-			case next == nil || state[next] == done:
-			case state[next] == walking:
-				circle(c, path, next)
-			default:
-				visit(next)
+			start := slices.IndexFunc(path, func(s order.CycleStep) bool { return s.ID == id })
+			if start >= 0 {
+				reportCycle(c, path[start:])
+			} else if next := c.Get(id); next != nil && !visited[next] {
+				visit(next, path)
 			}
 		}
-		path = path[:len(path)-1]
-		state[it] = done
 	}
 	for _, it := range c.Items {
-		if state[it] == 0 && len(fluxDependencies(it)) > 0 {
-			visit(it)
+		if !visited[it] {
+			visit(it, nil)
 		}
 	}
-}
-
-func circle(c *checker, path []*item, start *item) {
-	for path[0] != start {
-		path = path[1:]
-	}
-	names, at := make([]string, 0, len(path)), path[0]
-	for _, it := range path {
-		names = append(names, it.ID.String()+" (spec.dependsOn)")
-		if it.ID.Compare(at.ID) < 0 {
-			at = it
-		}
-	}
-	c.report(at, finding{rule: "dependency-cycle", message: "these wait for each other: " + strings.Join(names, " → ")})
 }

@@ -104,16 +104,11 @@ func opens(c *checker, w *workload, direction string, allows func(map[string]any
 }
 
 // policiesOf returns the NetworkPolicies that select the workload's pods.
-func policiesOf(c *checker, w *workload) (all []*item) {
-	for _, it := range c.OfKind(index.NetworkPolicy) {
-		if it.ID.Namespace != w.ID.Namespace {
-			continue
-		}
-		if selector, ok := manifests.ParseSelector(nested.Map(it.Spec, "podSelector")); ok && selector.Matches(w.PodLabels) {
-			all = append(all, it)
-		}
-	}
-	return all
+func policiesOf(c *checker, w *workload) []*item {
+	return where(c.allIn(w.ID.Namespace, index.NetworkPolicy), func(it *item) bool {
+		selector, ok := manifests.ParseSelector(nested.Map(it.Spec, "podSelector"))
+		return ok && selector.Matches(w.PodLabels)
+	})
 }
 
 // allowsPort reports whether a rule allows one of the ports. A rule without ports allows all.

@@ -32,10 +32,7 @@ func quantity(v any) (resource.Quantity, bool) {
 // containers.
 func (s *state) defaults(namespace string) map[string]map[string]any {
 	out := map[string]map[string]any{"limits": {}, "requests": {}}
-	for _, it := range s.OfKind(index.LimitRange) {
-		if it.ID.Namespace != namespace {
-			continue
-		}
+	for _, it := range s.allIn(namespace, index.LimitRange) {
 		for _, l := range nested.Maps(it.Spec, "limits") {
 			if nested.String(l, "type") != "Container" {
 				continue
@@ -171,11 +168,7 @@ func countQuota(c *checker, it *item, name string, most resource.Quantity) {
 		if !ok {
 			return
 		}
-		for _, other := range c.OfKind(gk) {
-			if other.ID.Namespace == it.ID.Namespace {
-				has++
-			}
-		}
+		has = int64(len(c.allIn(it.ID.Namespace, gk)))
 		if gk == index.ConfigMap {
 			has++ // every namespace contains kube-root-ca.crt
 		}

@@ -53,10 +53,10 @@ func (f finding) withCaveat(reason string) finding {
 func nextAPIs(c *checker) {
 	for _, r := range removals.All(removals.API) {
 		gvk := schema.FromAPIVersionAndKind(r.Scope, r.Name)
-		if minor(r.In) != c.release+1 || lookup(gvk.GroupKind(), gvk.Version) == nil {
+		if minor(r.In) != c.release+1 || !hasVersion(gvk) {
 			continue
 		}
-		users := slices.DeleteFunc(slices.Clone(c.OfKind(gvk.GroupKind())), func(it *item) bool { return it.GVK != gvk })
+		users := where(c.OfKind(gvk.GroupKind()), func(it *item) bool { return it.GVK == gvk })
 		f := finding{rule: "deprecated-api", subject: r.Scope + " " + r.Name}
 		if r.Detail != "" {
 			f.fix = fmt.Sprintf("Write it as %s when you upgrade.", r.Detail)

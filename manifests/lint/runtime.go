@@ -49,28 +49,19 @@ func waitingFor(c *checker, objects []*item) (definitions []*item) {
 	return definitions
 }
 
-func unitsByName(c *checker) map[string]manifests.Unit {
-	byName := map[string]manifests.Unit{}
-	for _, u := range c.in.Units {
-		byName[u.Name] = u
-	}
-	return byName
-}
-
 // besideRelease reports custom resources whose CRD comes from a unit that their own Kustomization declares.
 func besideRelease(c *checker) {
 	all := groups{}
-	units := unitsByName(c)
 	for _, it := range c.Items {
 		crd, defined := c.Definition(it.ID.GroupKind())
 		// The kinds of Flux exist before it reads a Kustomization.
 		if !defined ||
 			crd.By.Origin.Unit == it.Origin.Unit ||
 			tool(it.ID.Group) == "fluxcd.io" ||
-			units[it.Origin.Unit].Definition.GroupKind() != index.FluxKustomization {
+			c.units[it.Origin.Unit].Definition.GroupKind() != index.FluxKustomization {
 			continue
 		}
-		if by := c.Get(units[crd.By.Origin.Unit].Definition); by != nil && by.Origin.Unit == it.Origin.Unit {
+		if by := c.Get(c.units[crd.By.Origin.Unit].Definition); by != nil && by.Origin.Unit == it.Origin.Unit {
 			all.add(it, finding{rule: "resource-beside-its-release", subject: by.ID.String(),
 				message: fmt.Sprintf("Flux would be stuck on a new cluster: "+
 					"%s has {}, but the CRD comes from %s, which it has not applied yet", it.Origin.Unit, by.ID)})
@@ -86,7 +77,7 @@ func startChecks(c *checker) {
 		if check == nil {
 			continue
 		}
-		users := slices.DeleteFunc(slices.Clone(c.Items), func(it *item) bool { return !check.UsedBy(it.Unstructured) })
+		users := where(c.Items, func(it *item) bool { return check.UsedBy(it.Unstructured) })
 		at := slices.IndexFunc(c.Items, func(it *item) bool { return operator.RunsIn(it.Unstructured) })
 		if _, exists := c.known[check.GroupKind()]; exists || at < 0 {
 			continue
@@ -109,20 +100,17 @@ func startChecks(c *checker) {
 
 // precedes reports whether Flux or Argo CD applies a CRD before an object.
 func precedes(c *checker, crd, it *item) bool {
-	units := unitsByName(c)
 	if crd.Origin.Unit == it.Origin.Unit {
-		first, _ := placed(crd)
-		second, _ := placed(it)
-		return !second.before(first)
+		return !inEarlierWave(it, crd)
 	}
 	before := manifests.Reachable([]string{it.Origin.Unit}, func(name string) (earlier []string) {
-		for _, d := range units[name].After {
+		for _, d := range c.units[name].After {
 			earlier = append(earlier, d.Unit)
 		}
-		if definition := c.Get(units[name].Definition); definition != nil {
+		if definition := c.Get(c.units[name].Definition); definition != nil {
 			earlier = append(earlier, definition.Origin.Unit)
 		}
 		return earlier
 	})
-	return before[crd.Origin.Unit] || units[crd.Origin.Unit].Definition.Name == ""
+	return before[crd.Origin.Unit] || c.units[crd.Origin.Unit].Definition.Name == ""
 }

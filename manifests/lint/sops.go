@@ -2,7 +2,6 @@ package lint
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -16,7 +15,7 @@ import (
 // decryption reports objects that are encrypted with SOPS if no bootstrap Secret has the key, or looks
 // like it. A Flux Kustomization without a key is valid, because its controller may have one.
 func decryption(c *checker) {
-	encrypted := slices.DeleteFunc(slices.Clone(c.Items), func(it *item) bool { return nested.String(it.Raw, "sops", "mac") == "" })
+	encrypted := where(c.Items, func(it *item) bool { return nested.String(it.Raw, "sops", "mac") != "" })
 	if len(encrypted) == 0 {
 		return
 	}
@@ -54,7 +53,7 @@ func decrypted(it *item) bool {
 // moreSOPSKeys reports whether there may be keys besides those of sopsKeys.
 func moreSOPSKeys(c *checker) bool {
 	return len(c.in.OpaqueSecrets) > 0 || slices.ContainsFunc(c.OfKind(index.Secret), func(it *item) bool {
-		names := append(slices.Sorted(maps.Keys(nested.Map(it.Raw, "data"))), slices.Sorted(maps.Keys(nested.Map(it.Raw, "stringData")))...)
+		names := dataKeys(it)
 		return slices.ContainsFunc(names, func(name string) bool { return strings.HasSuffix(name, ".agekey") || strings.HasSuffix(name, ".asc") })
 	})
 }

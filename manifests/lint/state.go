@@ -34,8 +34,10 @@ type state struct {
 	produced         *products
 	// opaque objects contain other objects that were not rendered.
 	opaque []*item
-	// definedAt contains the origin of each unit's definition.
-	definedAt map[string]manifests.Origin
+	// units has the units by name.
+	units map[string]manifests.Unit
+	// expanded is true for the definitions whose content was rendered.
+	expanded map[manifests.ID]bool
 }
 
 var gatewayKind = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "Gateway"}
@@ -45,6 +47,7 @@ func newState(in Input) *state {
 	s := &state{
 		Index: index.New(),
 		known: in.KnownKinds, inNamespace: map[string][]*workload{}, bootstrapSecrets: map[manifests.ID]bool{},
+		units: map[string]manifests.Unit{}, expanded: map[manifests.ID]bool{},
 	}
 	var sorted []*item
 	for _, o := range in.Objects {
@@ -69,7 +72,11 @@ func newState(in Input) *state {
 	for _, secret := range in.BootstrapSecrets {
 		s.bootstrapSecrets[secret] = true
 	}
-	s.findOpaque(in.Units, in.Faults)
+	for _, u := range in.Units {
+		s.units[u.Name] = u
+		s.expanded[u.Definition] = !u.Delegated()
+	}
+	s.findOpaque(in.Faults)
 	s.refs = s.readReferences()
 	s.produced = s.findProducts(in)
 	return s
@@ -92,22 +99,11 @@ func (s *state) target(id manifests.ID) *item {
 
 // findOpaque finds Flux, Argo CD and Helm objects whose content was not rendered, and directories
 // with a chart that could not be read.
-func (s *state) findOpaque(units []manifests.Unit, faults []manifests.Problem) {
-	expanded := map[manifests.ID]bool{}
-	s.definedAt = map[string]manifests.Origin{}
-	for _, u := range units {
-		expanded[u.Definition], s.definedAt[u.Name] = !u.Delegated(), u.Origin
-	}
-	for _, it := range s.OfKind(index.HelmRelease, index.FluxKustomization, index.Application, index.ApplicationSet) {
-		if !expanded[it.ID] {
-			s.opaque = append(s.opaque, it)
-		}
-	}
-	for _, it := range s.Items {
-		if it.Facts().Release != nil {
-			s.opaque = append(s.opaque, it)
-		}
-	}
+func (s *state) findOpaque(faults []manifests.Problem) {
+	definitions := s.OfKind(index.HelmRelease, index.FluxKustomization, index.Application, index.ApplicationSet)
+	unexpanded := where(definitions, func(it *item) bool { return !s.expanded[it.ID] })
+	releases := where(s.Items, func(it *item) bool { return it.Facts().Release != nil })
+	s.opaque = slices.Concat(unexpanded, releases)
 	for _, f := range faults {
 		if (f.Rule == manifests.NotChecked || f.Hides) && f.File != "" {
 			id := manifests.ID{Kind: "Path", Name: f.File}
@@ -119,9 +115,9 @@ func (s *state) findOpaque(units []manifests.Unit, faults []manifests.Problem) {
 	}
 }
 
-// opaqueWith returns the objects that were not rendered and meet a condition; nil if there are none.
-func (s *state) opaqueWith(condition func(*item) bool) (found []*item) {
-	for _, it := range s.opaque {
+// where returns the items that meet a condition; nil if there are none.
+func where(items []*item, condition func(*item) bool) (found []*item) {
+	for _, it := range items {
 		if condition(it) {
 			found = append(found, it)
 		}
@@ -129,11 +125,16 @@ func (s *state) opaqueWith(condition func(*item) bool) (found []*item) {
 	return found
 }
 
+// allIn returns the objects of a kind in a namespace.
+func (s *state) allIn(namespace string, gk schema.GroupKind) []*item {
+	return where(s.OfKind(gk), func(it *item) bool { return it.ID.Namespace == namespace })
+}
+
 // brings returns the objects that were not rendered and could contain an object in the namespace.
 // An empty namespace means a cluster-scoped object. It skips the objects in but, because an
 // object cannot provide its own dependencies.
 func (s *state) brings(namespace string, but ...*item) []*item {
-	return s.opaqueWith(func(it *item) bool {
+	return where(s.opaque, func(it *item) bool {
 		targets := targetsOf(it)
 		return !slices.Contains(but, it) && (namespace == "" || len(targets) == 0 || slices.Contains(targets, namespace))
 	})
@@ -141,7 +142,7 @@ func (s *state) brings(namespace string, but ...*item) []*item {
 
 // likeliest returns only the candidates with this name, if there are any.
 func likeliest(candidates []*item, name string) []*item {
-	if same := slices.DeleteFunc(slices.Clone(candidates), func(it *item) bool { return it.ID.Name != name }); len(same) > 0 {
+	if same := where(candidates, func(it *item) bool { return it.ID.Name == name }); len(same) > 0 {
 		return same
 	}
 	return candidates
@@ -183,11 +184,11 @@ func (s *state) definedBy(group string) []*item {
 	project = project[strings.LastIndex(project, ".")+1:]
 	// The other projects of Argo share the API group of Argo CD.
 	ofArgo := group == index.Application.Group
-	return likeliest(s.opaqueWith(func(it *item) bool { return t == "" || ofArgo || t != tool(it.ID.Group) }), project)
+	return likeliest(where(s.opaque, func(it *item) bool { return t == "" || ofArgo || t != tool(it.ID.Group) }), project)
 }
 
 // createdBy returns the objects that were not rendered and could create a namespace. It skips
 // objects in that namespace.
 func (s *state) createdBy(namespace string) []*item {
-	return s.opaqueWith(func(it *item) bool { return it.ID.Namespace != namespace })
+	return where(s.opaque, func(it *item) bool { return it.ID.Namespace != namespace })
 }

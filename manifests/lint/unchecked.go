@@ -68,9 +68,8 @@ func emptyDefinitions(c *checker) {
 		if !written { // a generator makes it
 			it = &item{ID: o.ID(), Object: o}
 		}
-		inPath := slices.ContainsFunc(c.in.Units, func(u manifests.Unit) bool {
-			return u.Name == o.Origin.Unit && u.Definition == manifests.ID{}
-		})
+		unit, known := c.units[o.Origin.Unit]
+		inPath := known && unit.Definition == manifests.ID{}
 		switch {
 		case written && inPath && it.Is(index.Application) && !strings.Contains("/"+o.Origin.File, "/templates/"): // else a chart is the root
 			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})
@@ -123,9 +122,9 @@ func (r *Report) Unchecked() string {
 
 // Add adds a finding that another check made.
 func (r *Report) Add(name string, severity Severity, at manifests.Origin, message string) {
-	r.Findings = settle(append(r.Findings, Finding{
-		Rule: name, Severity: severity, Origin: at, Message: message, Why: rule(name).Why, Fix: rule(name).Fix,
-	}))
+	f := withoutObject(name, at, message)
+	f.Severity = severity
+	r.Findings = settle(append(r.Findings, f))
 }
 
 // Since returns the report without the findings that base has too. Parts that could not be read

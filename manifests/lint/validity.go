@@ -114,7 +114,7 @@ const (
 
 // sizes reports objects that are too large for the API server.
 func sizes(c *checker) {
-	clientSide := len(c.OfKind(index.Application))+len(c.OfKind(index.ApplicationSet)) > 0
+	clientSide := len(c.OfKind(index.Application, index.ApplicationSet)) > 0
 	for _, it := range c.Items {
 		size := encodedSize(it)
 		switch {

@@ -70,8 +70,8 @@ func (s *state) selfMade(service *item) bool {
 	if s.Find(index.Endpoints, service.ID.Namespace, service.ID.Name) != nil {
 		return true
 	}
-	for _, slice := range s.OfKind(index.EndpointSlice) {
-		if slice.ID.Namespace == service.ID.Namespace && slice.Labels["kubernetes.io/service-name"] == service.ID.Name {
+	for _, slice := range s.allIn(service.ID.Namespace, index.EndpointSlice) {
+		if slice.Labels["kubernetes.io/service-name"] == service.ID.Name {
 			return true
 		}
 	}
