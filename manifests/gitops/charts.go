@@ -320,6 +320,13 @@ func (c *Charts) fetchOnce(ctx context.Context, ref helm.Ref) (*helm.Fetched, er
 	if ref.MediaType != "" && ref.MediaType != helm.LayerType {
 		want.requested += ", layer " + ref.MediaType
 	}
+	if c.options.Offline {
+		return nil, &flux.SkippedError{Err: fmt.Errorf("needs chart %s of %s, which is %w",
+			strings.TrimSpace(want.name+" "+want.requested), want.repository, manifests.Offline)}
+	}
+	if err := c.screen.check(ref.Repository, false, ref.Name, ref.Version, ref.Manifest); err != nil {
+		return nil, err
+	}
 	// A chart that one source read with its credentials must not be served to a source without
 	// them.
 	key := text.Digest(fmt.Sprintf("%#v", ref))
@@ -331,11 +338,11 @@ func (c *Charts) fetchOnce(ctx context.Context, ref helm.Ref) (*helm.Fetched, er
 	}
 	c.mu.Unlock()
 	if stageOf(ctx) == startsDownload {
-		c.background.Go(func() { _, _ = download() })
+		c.inBackground(func() { _, _ = download() })
 		return nil, errStarted
 	}
 	got, err := download()
-	if err != nil || stageOf(ctx) != 0 {
+	if err != nil || stageOf(ctx) != complete {
 		return got, err
 	}
 	c.mu.Lock()
@@ -349,13 +356,6 @@ func (c *Charts) fetchOnce(ctx context.Context, ref helm.Ref) (*helm.Fetched, er
 
 // download fetches the chart for a request from its mirror, or the one that is pinned.
 func (c *Charts) download(ctx context.Context, want pinKey, ref helm.Ref) (*helm.Fetched, error) {
-	if c.options.Offline {
-		return nil, &flux.SkippedError{Err: fmt.Errorf("needs chart %s of %s, which is %w",
-			strings.TrimSpace(want.name+" "+want.requested), want.repository, manifests.Offline)}
-	}
-	if err := c.screen.check(ref.Repository, false, ref.Name, ref.Version, ref.Manifest); err != nil {
-		return nil, err
-	}
 	ref, err := redirected(ref, c.options.Mirrors)
 	if err != nil {
 		return nil, err

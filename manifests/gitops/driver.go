@@ -229,7 +229,7 @@ func (d *driver) outdated(id manifests.ID, a *attempt) string {
 	if !d.settled || len(a.conditions) == 0 {
 		return ""
 	}
-	crds := flux.OtherCRDs(d.state, unitName(id))
+	crds := d.state.OtherCRDs(unitName(id))
 	if slices.ContainsFunc(a.conditions, func(holds condition) bool { return !holds(crds) }) {
 		return "the list of installed kinds"
 	}

@@ -37,9 +37,9 @@ func (c *Charts) renderOnce(ctx context.Context, req helm.Request) (*helm.Result
 	if !req.OnlyAPIVersions {
 		req.APIVersions = req.Chart.WithKnown(req.APIVersions, c.known)
 	}
-	if stageOf(ctx) != 0 {
+	if stageOf(ctx) != complete {
 		if stageOf(ctx) == startsTemplates && !isFrozen {
-			c.background.Go(c.engine.Start(ctx, req))
+			c.inBackground(c.engine.Start(ctx, req))
 		}
 		return nil, errStarted
 	}

@@ -13,7 +13,6 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -54,7 +53,7 @@ func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (*render.
 func (r *argoRenderer) template(ctx context.Context, q helm.Request) (*render.Result, error) {
 	q.OnlyAPIVersions = len(q.APIVersions) > 0
 	if !q.OnlyAPIVersions {
-		q.APIVersions = helm.APIVersionsOf(flux.OtherCRDs(r.tool.state, r.unit))
+		q.APIVersions = helm.APIVersionsOf(r.tool.state.OtherCRDs(r.unit))
 	}
 	q.KubeVersion = cmp.Or(q.KubeVersion, r.charts.options.KubeVersion)
 	q.Unit, q.Redact, q.Namespaced = r.unit, r.redact, r.tool.scope

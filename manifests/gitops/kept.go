@@ -47,7 +47,7 @@ func (e *exchanges) note(request any, err error, content func() any) {
 // fetch downloads a chart, or returns the pinned one.
 func (c *Charts) fetch(ctx context.Context, ref helm.Ref) (*helm.Fetched, error) {
 	got, err := c.fetchOnce(ctx, ref)
-	if stageOf(ctx) == 0 {
+	if stageOf(ctx) == complete {
 		c.asked.note(ref, err, func() any { return got.Pinned })
 	}
 	return got, err
@@ -55,7 +55,7 @@ func (c *Charts) fetch(ctx context.Context, ref helm.Ref) (*helm.Fetched, error)
 
 // Fetch implements flux.Git.
 func (r *remotes) Fetch(ctx context.Context, q flux.GitRequest) (*source.Snapshot, error) {
-	if stageOf(ctx) != 0 { // the driver would wait for it, and after a failure once more
+	if stageOf(ctx) != complete { // the driver would wait for it, and after a failure once more
 		return nil, errStarted
 	}
 	got, err := r.fetchOnce(ctx, q)
@@ -65,7 +65,7 @@ func (r *remotes) Fetch(ctx context.Context, q flux.GitRequest) (*source.Snapsho
 
 // Pull implements flux.OCI.
 func (r *remotes) Pull(ctx context.Context, q flux.OCIReference) (*flux.OCIArtifact, error) {
-	if stageOf(ctx) != 0 { // the driver would wait for it, and after a failure once more
+	if stageOf(ctx) != complete { // the driver would wait for it, and after a failure once more
 		return nil, errStarted
 	}
 	got, err := r.pullOnce(ctx, q)

@@ -8,22 +8,25 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
 // The driver expands one definition after the other, so that the result does not depend on timing. To use all cores,
 // it also begins to expand the next definitions with charts. Such an expansion ends as soon as it has started a
 // download or the templates in the background. The real one then finds that work done.
 
-// stage is what an expansion in advance starts. The zero value is the real expansion.
+// stage says how far an expansion goes.
 type stage int
 
 const (
-	startsDownload stage = iota + 1
+	complete stage = iota
+	startsDownload
 	startsTemplates
 )
 
 const (
-	// templatesAhead limits the charts whose output waits in memory. Downloads stay there anyway.
+	// downloadsAhead and templatesAhead are the numbers of definitions for which work is started.
+	downloadsAhead = 16
 	templatesAhead = 6
 	// parallelDownloads limits the downloads of one expansion at a time.
 	parallelDownloads = 4
@@ -40,27 +43,39 @@ func stageOf(ctx context.Context) stage {
 }
 
 // lookAhead starts the work for the new definitions with charts among ids, once the first of them is such a definition.
-// An earlier one, such as the Kustomization of flux bootstrap, may still replace them.
+// An earlier one, such as the Kustomization of flux bootstrap, may still replace them. It starts nothing while the inputs
+// are recorded, because a recovery point must have exactly the charts that were used.
 func (d *driver) lookAhead(ctx context.Context, ids []manifests.ID) {
-	if !d.hasNewChart(ids[0]) {
+	if d.options.Inputs != nil || !d.hasNewChart(ids[0]) {
 		return
 	}
-	next := slices.DeleteFunc(slices.Clone(ids), func(id manifests.ID) bool { return !d.hasNewChart(id) })
-	d.advance(ctx, next, startsDownload)
-	d.advance(ctx, next[:min(len(next), templatesAhead)], startsTemplates)
+	d.advance(ctx, ids[:min(len(ids), downloadsAhead)], startsDownload)
+	d.advance(ctx, ids[:min(len(ids), templatesAhead)], startsTemplates)
 }
 
 func (d *driver) advance(ctx context.Context, ids []manifests.ID, to stage) {
 	ctx = context.WithValue(ctx, stageKey{}, to)
 	for _, id := range ids {
-		if d.stages[id] < to {
-			d.stages[id] = to
-			_, _ = d.tools.tool(id.GroupKind()).expand(ctx, d.state.objects[id].object, d.state, true) // the real expansion reports errors
+		if d.stages[id] >= to || !d.hasNewChart(id) {
+			continue
 		}
+		_, err := d.tools.tool(id.GroupKind()).expand(ctx, d.state.objects[id].object, d.state, true)
+		if helm.Temporary(err) { // it ends the real expansion, which must not wait for later servers first
+			return
+		}
+		d.stages[id] = to
 	}
 }
 
-// hasNewChart reports whether a definition names a chart, and has not been expanded yet.
+// inBackground runs work that the real expansion may wait for. A panic is repeated there, where callers recover from it.
+func (c *Charts) inBackground(work func()) {
+	c.background.Go(func() {
+		defer func() { _ = recover() }()
+		work()
+	})
+}
+
+// hasNewChart reports whether a definition has only charts as its sources, and has not been expanded yet.
 func (d *driver) hasNewChart(id manifests.ID) bool {
 	def, known := d.state.objects[id]
 	if !known || d.attempt[id] != nil {
@@ -68,6 +83,6 @@ func (d *driver) hasNewChart(id manifests.ID) bool {
 	}
 	spec := nested.Map(def.object.Object, "spec")
 	sources := append(nested.Maps(spec, "sources"), nested.Map(spec, "source"))
-	isChart := func(source map[string]any) bool { return source["chart"] != nil || source["helm"] != nil }
-	return id.GroupKind() == index.HelmRelease || slices.ContainsFunc(sources, isChart)
+	needsBuild := func(source map[string]any) bool { return source["path"] != nil && source["helm"] == nil }
+	return id.GroupKind() == index.HelmRelease || id.GroupKind() == index.Application && !slices.ContainsFunc(sources, needsBuild)
 }

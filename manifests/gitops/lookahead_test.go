@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
+	"github.com/refloat-dev/refloat/manifests/inputs"
 )
 
 // serveTemplates serves a chart for each template, and returns the options to reach them.
@@ -79,6 +80,10 @@ func TestChartsAndTheKindsOfLaterCharts(t *testing.T) {
 		for name, c := range map[string]struct{ first, second, want string }{
 			"asks for it":      {cm("always") + "{{ if " + has + " }}" + cm("a") + "{{ end }}", crd("example.com", "Widget"), "ConfigMap x/a"},
 			"fails without it": {"{{ if not (" + has + `) }}{{ fail "no CRD" }}{{ end }}` + cm("a"), crd("example.com", "Widget"), "ConfigMap x/a"},
+			"finds it although it would bring it": {
+				"{{ if " + has + " }}" + cm("a") + "{{ else }}" + crd("example.com", "Widget") + "{{ end }}", crd("example.com", "Widget"),
+				"ConfigMap x/a",
+			},
 			"brings it if it is missing": {
 				cm("a") + "{{ if not (" + has + ") }}" + crd("example.com", "Widget") + "{{ end }}", cm("b"),
 				"CustomResourceDefinition.apiextensions.k8s.io widgets.example.com",
@@ -103,6 +108,12 @@ func TestChartThatWasOnlyDownloadedInAdvance(t *testing.T) {
 		"s/z.yaml": release("old") + kustomization("k", "k") + gitRepository("flux-system", fleet),
 		"k/z.yaml": release("new"),
 	})
+	o.Inputs = inputs.New(nil)
+	expanded(t, repository, o, "s")
+	if recorded, err := inputs.Collect(t.Context(), 1<<20, o.Inputs); err != nil || len(recorded.Files) != 2 {
+		t.Errorf("a recovery point would have other files than the two charts: %v", err)
+	}
+	o.Inputs = nil
 	r := expanded(t, repository, o, "s")
 	if len(r.Charts) != 2 || r.Charts[1].Name != "new" {
 		t.Errorf("the pins are %+v", r.Charts)

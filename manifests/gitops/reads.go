@@ -51,6 +51,9 @@ func (r *reads) List(gk schema.GroupKind) []manifests.Object {
 	return all
 }
 
+// OtherCRDs implements flux.State. Like List, it does not record them.
+func (r *reads) OtherCRDs(unit string) []manifests.Object { return r.state.OtherCRDs(unit) }
+
 // changed names an object that has changed since it was read; "" if there is none.
 func (r *reads) changed(s *state) string {
 	if r == nil {

@@ -23,6 +23,8 @@ type state struct {
 	kinds   map[schema.GroupKind]map[manifests.ID]bool
 	scopes  map[schema.GroupKind]bool   // of CustomResourceDefinitions: true if namespaced
 	digests map[schema.GroupKind]string // of lists that were requested
+	// crds also has the copies that lost against that of another unit.
+	crds []manifests.Object
 }
 
 // entry is an object and the turn in which its unit was expanded; 0 for state paths.
@@ -55,6 +57,11 @@ func (s *state) List(gk schema.GroupKind) []manifests.Object {
 	return all
 }
 
+// OtherCRDs implements flux.State.
+func (s *state) OtherCRDs(unit string) []manifests.Object {
+	return slices.DeleteFunc(slices.Clone(s.crds), func(o manifests.Object) bool { return o.Origin.Unit == unit })
+}
+
 // all returns the objects in no particular order.
 func (s *state) all() []manifests.Object {
 	objects := make([]manifests.Object, 0, len(s.objects))
@@ -68,6 +75,9 @@ func (s *state) all() []manifests.Object {
 // one wins.
 func (s *state) add(o manifests.Object, turn int) {
 	id := o.ID()
+	if id.GroupKind() == index.CRD {
+		s.crds = append(s.crds, o)
+	}
 	if was, ok := s.objects[id]; ok && (was.turn != 0 || turn == 0) && was.turn <= turn {
 		return
 	}

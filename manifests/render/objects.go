@@ -26,8 +26,8 @@ func (r *renderer) objects(unit, file string, d document) ([]manifests.Object, e
 		return nil, inputErrorf(file, d.at(d.root), "is %s, not a Kubernetes object", kindOfNode(d.root))
 	}
 	i := item{unit: unit, file: file, line: d.at(d.root), node: d.root, doc: d, loose: d.forFlux}
-	if content, ok := simpleValue(d.root); ok && !d.json {
-		i.content = content.(map[string]any)
+	if content, ok := simpleDocument(d); ok {
+		i.content = content
 		return r.expand(i)
 	}
 	if d.forFlux && !d.json {

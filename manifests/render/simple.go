@@ -1,6 +1,7 @@
 package render
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,8 +12,20 @@ import (
 // oldBooleans are booleans for kubectl, which reads YAML 1.1, and text for kustomize.
 var oldBooleans = []string{"y", "n", "yes", "no", "on", "off"}
 
-// simpleValue converts a node that all tools read alike, so that its document need not be parsed again. It returns false
-// if the node has anything but text, decimal integers, true, false and null, or a key twice.
+// bareTag matches what could be the tag "!". It makes a number text for kubectl, and leaves no trace in a node.
+var bareTag = regexp.MustCompile(`!([^\w(=]|$)`)
+
+// simpleDocument converts a mapping that all tools read alike, so that it need not be parsed again.
+func simpleDocument(d document) (content map[string]any, ok bool) {
+	if d.json || bareTag.Match(d.text) {
+		return nil, false
+	}
+	value, ok := simpleValue(d.root)
+	content, isMapping := value.(map[string]any)
+	return content, ok && isMapping
+}
+
+// simpleValue returns false if a node has anything but text, decimal integers, true, false and null, or a key twice.
 func simpleValue(n *yaml.Node) (value any, ok bool) {
 	switch {
 	case n.Style&yaml.TaggedStyle != 0:

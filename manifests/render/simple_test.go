@@ -1,7 +1,6 @@
 package render
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -13,7 +12,7 @@ var simpleDocuments = map[string]bool{
 	"12": true, "-3": true, "9223372036854775807": true, "true": true, "False": true, "null": true, "~": true, "": true,
 	"[]": true, "{}": true, "[a, {b: 1}]": true,
 	"yes": false, "OFF": false, "y": false, "{on: 1}": false, "0644": false, "0x10": false, "1_000": false, "+1": false, "-0": false,
-	"9223372036854775808": false, "1.0": false, "1e3": false, ".inf": false, "2001-01-01": false, "!!str 1": false,
+	"9223372036854775808": false, "1.0": false, "1e3": false, ".inf": false, "2001-01-01": false, "!!str 1": false, "! 1": false,
 	"{1: a}": false, "{true: a}": false, "{a: 1, a: 2}": false, "[&x a, *x]": false, "{<<: {a: 1}}": false,
 }
 
@@ -29,12 +28,7 @@ func FuzzSimpleValues(f *testing.F) {
 	for value := range simpleDocuments {
 		f.Add("key: " + value)
 	}
-	f.Fuzz(func(t *testing.T, text string) {
-		// The tree of go-yaml v3 loses the tag "!", which makes a number text for kubectl.
-		if !strings.Contains(text, "!") {
-			sameAsParsers(t, text)
-		}
-	})
+	f.Fuzz(func(t *testing.T, text string) { sameAsParsers(t, text) })
 }
 
 // sameAsParsers reports whether a text is one simple document. If it is, the parsers of kubectl and kustomize must agree.
@@ -42,12 +36,11 @@ func sameAsParsers(t *testing.T, text string) bool {
 	r := newRenderer(nil, "", Options{})
 	r.lastKeyWins = true
 	docs, err := r.documents("f.yaml", []byte(text))
-	if err != nil || len(docs) != 1 || docs[0].json {
+	if err != nil || len(docs) != 1 {
 		return false
 	}
-	value, simple := simpleValue(docs[0].root)
-	got, isMapping := value.(map[string]any)
-	if !simple || !isMapping {
+	got, simple := simpleDocument(docs[0])
+	if !simple {
 		return false
 	}
 	ofKubectl, err := decode("f.yaml", docs[0], true)

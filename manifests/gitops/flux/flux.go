@@ -61,6 +61,9 @@ type State interface {
 	Get(id manifests.ID) (manifests.Object, bool)
 	// List returns the objects of a kind, sorted.
 	List(gk schema.GroupKind) []manifests.Object
+	// OtherCRDs returns the CRDs of all units but one. An installation does not find those of its own templates, and many
+	// charts render a CRD only if it is missing.
+	OtherCRDs(unit string) []manifests.Object
 }
 
 // Repository describes the rendered snapshot.

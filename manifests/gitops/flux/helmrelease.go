@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -112,7 +111,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 			Unit: r.unit, ReleaseName: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),
 			Flux: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3, NoDurations: r.NoDurations,
 			IncludeCRDs: spec.Install.CRDs != "Skip", SkipSchemaValidation: spec.Install.DisableSchemaValidation,
-			APIVersions: helm.APIVersionsOf(OtherCRDs(r.state, r.unit)),
+			APIVersions: helm.APIVersionsOf(r.state.OtherCRDs(r.unit)),
 		},
 		NoHooks:    spec.Install.DisableHooks,
 		Scopes:     render.DefinedScopes(r.state.List(index.CRD)),
@@ -181,12 +180,6 @@ func releaseName(def manifests.Object, spec helmReleaseSpec) string {
 	}
 	const digits = 12
 	return name[:releaseNameLength-1-digits] + "-" + text.Digest(name)[:digits]
-}
-
-// OtherCRDs returns the CRDs of all units but one. An installation does not find those of its own templates, and many
-// charts render a CRD only if it is missing.
-func OtherCRDs(s State, unit string) []manifests.Object {
-	return slices.DeleteFunc(s.List(index.CRD), func(o manifests.Object) bool { return o.Origin.Unit == unit })
 }
 
 // postRendered applies spec.postRenderers in order.

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -162,3 +163,5 @@ func read(t *testing.T, files fs.FS, name string) string {
 	}
 	return string(text)
 }
+
+func (w world) OtherCRDs(string) []manifests.Object { return w.List(index.CRD) }

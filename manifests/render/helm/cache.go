@@ -62,6 +62,9 @@ func (c cache) remember(key, note string, data []byte) {
 
 // recall returns what remember got for a key; nothing if the cache lacks it.
 func (c cache) recall(key string, limit int64) (note string, data []byte) {
+	if c.dir == "" {
+		return "", nil
+	}
 	content, _ := diskcache.Read(c.reference(key), 2*longestETag)
 	digest, note, _ := strings.Cut(string(content), " ")
 	if ocidigest.Digest(digest).Validate() != nil {

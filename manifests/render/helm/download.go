@@ -1,10 +1,16 @@
 package helm
 
 import (
+	"crypto/rand"
+	"fmt"
+	"strings"
+
 	"context"
 	"errors"
 	"net/url"
 	"os"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // longestETag limits what the cache remembers of a download.
@@ -26,20 +32,43 @@ type download struct {
 var errNotModified = errors.New("not modified")
 
 // getChanged reads an address, with a conditional request if the cache has its last content. The server is always asked,
-// so it notices a file that was replaced, and credentials that no longer work.
-func (f *Fetcher) getChanged(ctx context.Context, r *address, c *client, d download) ([]byte, error) {
-	var kept []byte
-	d.etag, kept = f.cache().recall(d.url.String(), d.limit)
-	data, err := r.get(ctx, c, &d)
+// so it notices a file that was replaced, and credentials that no longer work. The caller calls keep when it has checked
+// the content, because the server would go on to confirm a damaged copy.
+func (f *Fetcher) getChanged(ctx context.Context, r *address, c *client, d download) (data []byte, keep func(), err error) {
+	etag, kept := f.recall(r, d.url.String(), d.limit)
+	d.etag = etag
+	data, err = r.get(ctx, c, &d)
 	if errors.Is(err, errNotModified) {
-		return kept, nil
+		return kept, func() {}, nil
 	}
-	if err != nil || d.etag == "" || len(d.etag) > longestETag {
-		return data, err
+	return data, func() {
+		if d.etag == "" || len(d.etag) > longestETag {
+			return
+		}
+		if d.changes && kept != nil {
+			_ = os.Remove(f.cache().path(digestOf(kept)))
+		}
+		f.cache().remember(d.url.String(), r.reader()+d.etag, data)
+	}, err
+}
+
+// recall returns the ETag and the content that an address had the last time, if the same credentials have read it.
+func (f *Fetcher) recall(r *address, at string, limit int64) (etag string, data []byte) {
+	note, data := f.cache().recall(at, limit)
+	if etag, same := strings.CutPrefix(note, r.reader()); same {
+		return etag, data
 	}
-	if d.changes && kept != nil {
-		_ = os.Remove(f.cache().path(digestOf(kept)))
+	return "", nil
+}
+
+// salt keeps a reader of the cache from guessing passwords. The price is that only this process recognizes credentials.
+var salt = rand.Text()
+
+// reader identifies the credentials of a request in the cache.
+func (r *address) reader() string {
+	a := r.ref.Auth
+	if a.Username+a.Password+a.BearerToken == "" && len(a.ClientKey) == 0 {
+		return "anonymous "
 	}
-	f.cache().remember(d.url.String(), d.etag, data)
-	return data, nil
+	return text.Digest(fmt.Sprintf("%s %q", salt, a)) + " "
 }

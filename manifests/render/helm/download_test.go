@@ -63,3 +63,35 @@ func TestAnUnchangedOCIChartNeedsOneRequest(t *testing.T) {
 		t.Errorf("the second fetch sent %+v", again)
 	}
 }
+
+// TestDownloadsThatAreNotReused has a server that confirms every ETag, whatever it has sent with it and to whom.
+func TestDownloadsThatAreNotReused(t *testing.T) {
+	archive := charttest.Pack(map[string]string{"Chart.yaml": "apiVersion: v2\nname: demo\nversion: 1.0.0\n"})
+	files := map[string][]byte{"/index.yaml": []byte("entries: {demo: [{version: 1.0.0, urls: [demo.tgz]}]}"), "/demo.tgz": archive}
+	var damaged atomic.Value
+	var downloads atomic.Int64
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("ETag", `"1"`)
+		switch {
+		case r.Header.Get("If-None-Match") != "":
+			w.WriteHeader(http.StatusNotModified)
+		case r.URL.Path == damaged.Load():
+			w.Write([]byte("damaged"))
+		default:
+			downloads.Add(1)
+			w.Write(files[r.URL.Path])
+		}
+	}))
+	defer server.Close()
+	dir := t.TempDir()
+	for i, step := range []struct {
+		damaged, password string
+		downloads         int64
+	}{{"/index.yaml", "", 0}, {"/demo.tgz", "", 1}, {"", "", 1}, {"", "one", 2}, {"", "one", 0}, {"", "two", 2}, {"", "", 2}} {
+		damaged.Store(step.damaged)
+		_, err := (&Fetcher{CacheDir: dir}).Fetch(t.Context(), Ref{Repository: server.URL, Name: "demo", Auth: Auth{Password: step.password}})
+		if n := downloads.Swap(0); n != step.downloads || (err == nil) != (step.damaged == "") {
+			t.Errorf("step %d: %d downloads, error %v", i, n, err)
+		}
+	}
+}

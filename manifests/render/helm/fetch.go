@@ -56,6 +56,9 @@ func (f *Fetcher) Fetch(ctx context.Context, ref Ref) (*Fetched, error) {
 		return nil, fmt.Errorf("chart %s of %s: %w", printable(ref.Name), r.display, err)
 	}
 	f.keep(got)
+	if r.keep != nil {
+		r.keep()
+	}
 	return &Fetched{Chart: c, Pinned: Pinned{Version: c.Version, Digest: got.Digest, Manifest: got.Manifest}}, nil
 }
 

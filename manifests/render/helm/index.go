@@ -42,7 +42,7 @@ func (f *Fetcher) fetchHTTP(ctx context.Context, r *address, c *client, limits L
 	if err != nil {
 		return nil, err
 	}
-	data, err := f.getChanged(ctx, r, c, download{
+	data, keep, err := f.getChanged(ctx, r, c, download{
 		url:        at,
 		authorized: r.ref.PassCredentials || sameOrigin(at, r.url),
 		limit:      limits.ArchiveBytes,
@@ -66,6 +66,7 @@ func (f *Fetcher) fetchHTTP(ctx context.Context, r *address, c *client, limits L
 			Got:        "sha256:" + got,
 		}
 	}
+	r.keep = keep
 	return data, nil
 }
 
@@ -136,7 +137,7 @@ func (f *Fetcher) index(ctx context.Context, r *address, c *client, limits Limit
 	}
 	at := *r.url
 	at.Path = strings.TrimRight(at.Path, "/") + "/index.yaml"
-	data, err := f.getChanged(ctx, r, c, download{url: &at, authorized: true, limit: limits.IndexBytes, what: "index", changes: true})
+	data, keep, err := f.getChanged(ctx, r, c, download{url: &at, authorized: true, limit: limits.IndexBytes, what: "index", changes: true})
 	if errors.Is(err, errNotThere) {
 		return nil, invalidf("chart repository %s has no index.yaml: check the address", r.display)
 	}
@@ -147,6 +148,7 @@ func (f *Fetcher) index(ctx context.Context, r *address, c *client, limits Limit
 	if err != nil {
 		return nil, invalidf("chart repository %s: its index.yaml is not valid: %s", r.display, r.secrets.clean(err.Error()))
 	}
+	keep()
 	f.indexes.Store(key, idx)
 	return idx, nil
 }

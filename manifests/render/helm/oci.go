@@ -62,7 +62,7 @@ func (f *Fetcher) fetchOCI(ctx context.Context, r *address, c *client, limits Li
 	}
 	// Docker Hub counts the download of a manifest as a pull, but not the HEAD request above.
 	at := fmt.Sprint(r.ociPath(), "@", desc.Digest, " ", r.ref.MediaType)
-	if _, kept := f.cache().recall(at, limits.ArchiveBytes); kept != nil {
+	if _, kept := f.recall(r, at, limits.ArchiveBytes); kept != nil {
 		return kept, desc.Digest.String(), nil
 	}
 	layer, err := r.layer(ctx, repo, desc, limits)
@@ -70,7 +70,7 @@ func (f *Fetcher) fetchOCI(ctx context.Context, r *address, c *client, limits Li
 		return nil, "", err
 	}
 	if data, err = r.blob(ctx, repo, layer); err == nil {
-		f.cache().remember(at, "", data)
+		f.cache().remember(at, r.reader(), data)
 	}
 	return data, desc.Digest.String(), err
 }

@@ -65,8 +65,11 @@ const later = (365+31)*24*time.Hour + time.Hour + time.Minute + time.Second
 
 // run returns the stored output of a task, or runs it twice.
 func (e *Engine) run(ctx context.Context, j *job, t task) (o outcome) {
-	files, key := cache{dir: e.CacheDir, most: maxCacheBytes}, fmt.Sprint(program(), t.key(), j.APIVersions)
-	if _, stored := files.recall(key, j.limits.OutputBytes); gob.NewDecoder(bytes.NewReader(stored)).Decode(&o.output) == nil {
+	files := cache{dir: e.CacheDir, most: maxCacheBytes}
+	// The function date of templates takes the present time for a missing one, and cannot be watched. So output expires each day.
+	key := fmt.Sprint(program(), t.key(), j.APIVersions, t.Now.Format(time.DateOnly))
+	_, stored := files.recall(key, j.limits.OutputBytes)
+	if err := gob.NewDecoder(bytes.NewReader(stored)).Decode(&o.output); err == nil {
 		return o
 	}
 	if o.output, o.err = j.inChild(ctx, t); o.err != nil {

@@ -7,17 +7,20 @@ import (
 	"path/filepath"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/refloat-dev/refloat/manifests"
 )
 
 // printing returns a request for a chart whose ConfigMap has the result of a pipeline.
 func printing(t *testing.T, pipeline string) Request {
-	return request(chartOf(t, map[string]string{
+	req := request(chartOf(t, map[string]string{
 		"templates/a.yaml": configMap + "data: {said: {{ " + pipeline + " | quote }}}\n",
 		"crds/own.yaml": "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: owns.own.test}\n" +
 			"spec: {group: own.test, names: {kind: Own}, versions: [{name: v1, served: true}]}\n",
 	}))
+	req.Now = func() time.Time { return time.Unix(1e9, 0) }
+	return req
 }
 
 func said(t *testing.T, e *Engine, req Request) (string, *Result) {
@@ -46,6 +49,11 @@ func TestNoStoredOutputIsStale(t *testing.T) {
 	first, _ := said(t, &Engine{CacheDir: dir}, base)
 	if !needsNoTemplates(t, &Engine{CacheDir: dir}, base) {
 		t.Error("the output was not stored")
+	}
+	tomorrow := base
+	tomorrow.Now = func() time.Time { return base.Now().AddDate(0, 0, 1) }
+	if needsNoTemplates(t, &Engine{CacheDir: dir}, tomorrow) {
+		t.Error("the output does not expire")
 	}
 	for name, change := range map[string]func(*Request){
 		"a value":             func(r *Request) { r.Values = map[string]any{"a": int64(2), "b": "", "c": ""} },

@@ -66,6 +66,8 @@ type address struct {
 	secrets secrets
 	// artifact is the request for a layer, if what is artifacts.
 	artifact LayerRef
+	// keep is that of getChanged for the archive; nil if it has not come from an index.
+	keep func()
 }
 
 func newAddress(ref Ref) (*address, error) {
