@@ -45,7 +45,7 @@ spec: {path: app, sourceRef: {kind: GitRepository, name: flux-system}, postBuild
 		}
 		faults, _ := lint.Pitfalls(result.Warnings, false)
 		report, _ := lint.Run(lint.Input{Faults: faults})
-		found := slices.ContainsFunc(report.Findings, func(f lint.Finding) bool { return f.Rule == string(c.rule) && f.Origin.String() == c.at })
+		found := slices.ContainsFunc(report.Findings, func(f lint.Finding) bool { return f.Rule == c.rule && f.Origin.String() == c.at })
 		if !found && (c.rule != "" || len(faults) > 0) {
 			t.Errorf("want %q at %s, got %q", c.rule, c.at, result.Warnings)
 		}
