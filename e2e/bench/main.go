@@ -36,9 +36,10 @@ func main() {
 	flag.StringVar(&s.olderBuild, "older-build", "", "a refloat command to compare with, instead of building the older commit")
 	flag.StringVar(&s.olderSource, "older-source", "", "the checkout of that command, for its kinds")
 	flag.StringVar(&s.only, "only", "",
-		"measure only apply, loss, history, atonce, preflight, points, snapshots, try, charts, page, overlays, rebuilds, starved, nights or shards")
+		"measure only apply, loss, history, atonce, preflight, points, snapshots, try, charts, page, overlays, "+
+			"rebuilds, starved, nights or shards")
 	s.scale.add()
-	flag.StringVar(&s.cases, "cases", "", "directory with the folders kube-prometheus and charts, for the parts that need them")
+	flag.StringVar(&s.cases, "cases", "", "directory with the folders kube-prometheus and charts")
 	flag.Parse()
 	log.SetLogger(logr.Discard()) // controllers run in this process, too, and their logs are not needed
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
