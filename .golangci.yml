@@ -204,9 +204,9 @@ linters:
             - pkg: sigs.k8s.io/cluster-api
               desc: manifests does not know Cluster API
         manifests-without-lint:
-          files: ["${base-path}/manifests/**", "!${base-path}/manifests/lint/**", "!$test"]
+          files: ["${base-path}/manifests/**", "!${base-path}/manifests/check/lint/**", "!$test"]
           deny:
-            - pkg: github.com/refloat-dev/refloat/manifests/lint
+            - pkg: github.com/refloat-dev/refloat/manifests/check/lint
               desc: lint reads the results of the other packages
         manifests-index:
           files: ["${base-path}/manifests/index/**", "!$test"]

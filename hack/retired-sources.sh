@@ -2,7 +2,7 @@
 # Fails if the table of retired sources is more than five months old, a month before lint weakens its
 # errors. With "renew", it first sets the table's date to today.
 set -eu
-table=$(dirname "$0")/../manifests/decay/retired/sources.tsv
+table=$(dirname "$0")/../manifests/kinds/retired/sources.tsv
 today=$(date -u +%F)
 if [ "${1:-}" = renew ]; then
 	sed -i "s/^# checked: .*/# checked: $today/" "$table"

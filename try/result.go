@@ -13,8 +13,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/drill"
-	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 

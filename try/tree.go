@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"

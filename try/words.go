@@ -6,7 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
 )
 
 // flags replace the fields of a plan in advice, which the rules share with runs.

@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/e2e/support/casetest"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
-	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
 )
 
 // ruleInput is a repository with the flags of the two commands, and the rules that one of them must report.
@@ -39,7 +39,7 @@ var borrowedInputs = []struct{ archive, rules, lint, try string }{
 var findingHead = regexp.MustCompile(`(?m)^\S.*?: (?:error|warning|note) ([a-z-]+)\b`)
 
 // TestEveryRuleFires requires for each rule of "refloat lint --rules" a repository for which the command
-// reports it. For a new rule, add one to the corpus of manifests/lint, or add testdata/rules/RULE.txtar.
+// reports it. For a new rule, add one to the corpus of manifests/check/lint, or add testdata/rules/RULE.txtar.
 func TestEveryRuleFires(t *testing.T) {
 	home := t.TempDir()
 	for _, name := range []string{"HOME", "XDG_CACHE_HOME", "TMPDIR"} {
@@ -94,7 +94,7 @@ func outputOf(t *testing.T, args []string) string {
 // read the repository of Refloat.
 func corpusInputs(t *testing.T) (inputs []ruleInput) {
 	t.Helper()
-	const corpus = "../../manifests/lint/testdata/corpus"
+	const corpus = "../../manifests/check/lint/testdata/corpus"
 	dir := t.TempDir()
 	entries, err := os.ReadDir(corpus)
 	if err := errors.Join(err, os.CopyFS(dir, os.DirFS(corpus))); err != nil {

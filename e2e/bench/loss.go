@@ -11,8 +11,8 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
+	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/manifests/order"
-	"github.com/refloat-dev/refloat/manifests/verify/loss"
 )
 
 const (

@@ -20,9 +20,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/internal/store"
-	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/recovery/exposure"
 	"github.com/refloat-dev/refloat/recovery/point"
 )

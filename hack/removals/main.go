@@ -46,7 +46,7 @@ func run() error {
 		all = append(all, r)
 	}
 	return errors.Join(
-		os.WriteFile("manifests/decay/removals/generated.tsv", []byte(table(all)), 0o644),
+		os.WriteFile("manifests/kinds/removals/generated.tsv", []byte(table(all)), 0o644),
 		os.WriteFile("manifests/kinds/builtin/kinds.txt", []byte(kindsTable(supported(all))), 0o644),
 		os.WriteFile("manifests/apply/validity/fields.txt", []byte(fieldsTable(supported(all))), 0o644))
 }

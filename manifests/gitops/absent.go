@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
-	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/kinds/retired"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 )
 
 // absence is an answer without content after which a rendering can continue: a reference that does not

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
-	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 )
 
 // serveTemplates serves a chart for each template, and returns the options to reach them.

@@ -18,7 +18,7 @@ var subjects = []string{"k8s.io", "x-k8s.io", "fluxcd.io", "fluxcd.controlplane.
 // algorithms has the files that may name the API groups of a domain. docs/decisions/kinds.md has the reasons.
 var algorithms = map[string][]string{
 	"azure.com":                  {"providers/capi/template/rename.go"},
-	"bitnami.com":                {"manifests/sealedsecrets/*", "manifests/lint/sealed.go", "manifests/drill/credentials.go"},
+	"bitnami.com":                {"manifests/check/sealedsecrets/*", "manifests/check/lint/sealed.go", "manifests/drill/credentials.go"},
 	"eks.amazonaws.com":          {"manifests/drill/credentials.go"},
 	"external-secrets.io":        {"manifests/drill/credentials.go"},
 	"karpenter.sh":               {"manifests/drill/needs.go"},

@@ -5,7 +5,7 @@ import (
 	"io/fs"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/tools"
+	"github.com/refloat-dev/refloat/manifests/kinds/tools"
 )
 
 // programmed returns an error if a directory without manifests contains files for a program, else

@@ -21,7 +21,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/tools"
+	"github.com/refloat-dev/refloat/manifests/kinds/tools"
 )
 
 // budget counts the bytes that a rendering has read. A file that several overlays share counts

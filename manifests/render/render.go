@@ -22,8 +22,8 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 )
 
 // Options configure a rendering.

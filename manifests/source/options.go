@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 )
 
 // Options configure a fetch.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/go-git/go-git/v5/plumbing"
 
-	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 )
 
 // find returns the requested commit, from the recorded inputs if they are replayed, and records it.

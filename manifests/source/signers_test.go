@@ -13,7 +13,7 @@ import (
 func TestExpiringSigners(t *testing.T) {
 	var v Verify
 	for _, name := range []string{"subkeys.asc", "never.asc"} {
-		key, err := os.ReadFile("../decay/expiry/testdata/" + name)
+		key, err := os.ReadFile("../check/expiry/testdata/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}

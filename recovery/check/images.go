@@ -10,7 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"

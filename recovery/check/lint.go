@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 

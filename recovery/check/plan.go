@@ -9,7 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/api/v1beta1/planorder"
-	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"

@@ -12,8 +12,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/schedules"
 )
 

@@ -10,8 +10,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )

@@ -22,7 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
-	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 	"github.com/refloat-dev/refloat/manifests/source"

@@ -18,7 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/recovery/check"
 )
 

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/point"
 )

@@ -19,7 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/point"
 )

@@ -7,9 +7,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/manifests/check/sealedsecrets"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/sealedsecrets"
 )
 
 // secretType is the label by which Argo CD finds its Secrets. clusterSecret is its value for

@@ -7,9 +7,9 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/decay/images"
-	"github.com/refloat-dev/refloat/manifests/decay/retired"
-	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/check/images"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/kinds/retired"
 )
 
 func TestTheAnswerOfARegistryOverrulesTheTable(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
-	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/manifests/loss"
 )
 
 func saved(kind, name, value string) loss.Saved {

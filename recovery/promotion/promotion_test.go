@@ -16,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/store"
-	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 

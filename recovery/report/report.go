@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
-	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/manifests/loss"
 )
 
 // TestJudgeBlockers checks that blockers protect every cluster that may work, and no other.

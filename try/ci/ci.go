@@ -12,9 +12,9 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/junit"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/manifests/lint/sarif"
-	linttext "github.com/refloat-dev/refloat/manifests/lint/text"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/check/lint/sarif"
+	linttext "github.com/refloat-dev/refloat/manifests/check/lint/text"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/try"
 )

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/tools"
+	"github.com/refloat-dev/refloat/manifests/kinds/tools"
 )
 
 // Survey is what a repository has.

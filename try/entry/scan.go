@@ -17,9 +17,9 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/kinds/tools"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/tools"
 )
 
 // maxParsed is the size up to which files are parsed. Larger ones are CRDs or dashboards, which

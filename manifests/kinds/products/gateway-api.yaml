@@ -3,7 +3,7 @@ source: github.com/kubernetes-sigs/gateway-api
 # These parts are code:
 # - manifests/drill/ingress.go finds the Gateways that a cloud provider would serve, and their routes.
 # - manifests/health/known.go has the health of routes.
-# - manifests/lint/references.go finds the objects that Gateways and routes need.
+# - manifests/check/lint/references.go finds the objects that Gateways and routes need.
 kinds:
   - match: [GatewayClass.gateway.networking.k8s.io]
     health: {conditions: [Accepted]}

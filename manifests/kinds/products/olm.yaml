@@ -2,7 +2,7 @@ name: Operator Lifecycle Manager
 source: github.com/operator-framework
 # These parts are code:
 # - manifests/kinds/openshift and manifests/order/openshift.go order and approve installations.
-# - manifests/lint/openshift.go checks Subscriptions, and manifests/verify/openshift.go recognizes what they install.
+# - manifests/check/lint/openshift.go checks Subscriptions, and manifests/verify/openshift.go recognizes what they install.
 kinds:
   - match: [Subscription.operators.coreos.com]
     package: "{spec.name}"

@@ -1,7 +1,7 @@
 name: Sealed Secrets
 source: github.com/bitnami-labs/sealed-secrets, commit 86671a88 (after v0.36.6); only the image and the name of the Secret were checked
 # These parts are code:
-# - manifests/sealedsecrets and manifests/lint/sealed.go check that the keys of a plan open each SealedSecret.
+# - manifests/check/sealedsecrets and manifests/check/lint/sealed.go check that the keys of a plan open each SealedSecret.
 # - manifests/drill/credentials.go looks at the keys of the Secret to come.
 controllers:
   - name: sealed-secrets

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"github.com/refloat-dev/refloat/internal/memo"
-	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 )
 
 // Fetcher downloads charts from repositories. It reads each index once. Create a new Fetcher for

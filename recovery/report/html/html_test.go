@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/reporttest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
-	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 

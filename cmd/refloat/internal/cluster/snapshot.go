@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/point"

@@ -30,7 +30,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/metricsauth"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/internal/serverclock"
-	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/check/images"
 	notifiers "github.com/refloat-dev/refloat/notifications/controller"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"

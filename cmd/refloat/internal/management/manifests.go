@@ -5,7 +5,7 @@ import (
 
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/deploy"
-	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/check/images"
 )
 
 func newManifestsCommand(env cli.Env) *cobra.Command {

@@ -11,7 +11,7 @@ import (
 	"github.com/go-logr/logr"
 
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
-	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 

@@ -1,0 +1,110 @@
+// Package text prints findings as plain text. Editors can open the file and line of each
+// finding.
+package text
+
+import (
+	"bufio"
+	"cmp"
+	"fmt"
+	"io"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	words "github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
+)
+
+// Write prints the findings and a summary.
+func Write(w io.Writer, r *lint.Report) error {
+	b := bufio.NewWriter(w)
+	Findings(b, r)
+	Remarks(b, r)
+	fmt.Fprintln(b, Summary(r))
+	return b.Flush()
+}
+
+// Findings prints only the findings.
+func Findings(w io.Writer, r *lint.Report) {
+	for _, f := range r.Findings {
+		finding(w, f)
+	}
+}
+
+// Remarks prints one line for each remark.
+func Remarks(w io.Writer, r *lint.Report) {
+	for _, remark := range r.Remarks {
+		fmt.Fprintf(w, "Note: %s\n", printable(remark.Message))
+	}
+	if len(r.Remarks) > 0 {
+		fmt.Fprintln(w)
+	}
+}
+
+func finding(w io.Writer, f lint.Finding) {
+	at := f.Origin.String()
+	at = cmp.Or(at, "-")
+	head := fmt.Sprintf("%s: %s %s", at, f.Severity, f.Rule)
+	if (f.Object != manifests.ID{}) {
+		head += ": " + f.Object.String()
+	}
+	if n := len(f.Also) + f.Repeats; n > 0 {
+		head += fmt.Sprintf(" and %d more", n)
+	}
+	fmt.Fprintln(w, printable(head))
+	fmt.Fprintf(w, "  what  %s\n  why   %s\n  fix   %s\n\n", printable(sentence(f.Message)), f.Why, printable(f.Fix))
+}
+
+// sentence capitalizes the first letter and adds a full stop.
+func sentence(s string) string {
+	if s == "" {
+		return s
+	}
+	if !strings.HasSuffix(s, ".") {
+		s += "."
+	}
+	first, size := utf8.DecodeRuneInString(s)
+	return string(unicode.ToUpper(first)) + s[size:]
+}
+
+// printable replaces control characters, so that text from a repository cannot control the
+// terminal.
+func printable(s string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) {
+			return '?'
+		}
+		return r
+	}, s)
+}
+
+// Summary returns the verdict, and the number of objects and findings.
+func Summary(r *lint.Report) string {
+	verdict := "probably"
+	if r.Worst(lint.Error) {
+		verdict = "no"
+	} else if unchecked := r.Unchecked(); unchecked != "" {
+		verdict += ", but " + unchecked
+	}
+	return fmt.Sprintf("Would come up: %s. %s", verdict, Counts(r))
+}
+
+// Counts returns the number of objects and findings.
+func Counts(r *lint.Report) string {
+	s := fmt.Sprintf("%s: %s, %s, %s", words.Count(r.Objects, "object"),
+		words.Count(r.Count(lint.Error), "error"), words.Count(r.Count(lint.Warning), "warning"), words.Count(r.Count(lint.Note), "note"))
+	if n := len(r.Ignored); n > 0 {
+		s += fmt.Sprintf(", %d ignored", n)
+	}
+	return s
+}
+
+// Rules prints the table of rules.
+func Rules(w io.Writer, rules []lint.Rule) error {
+	b := bufio.NewWriter(w)
+	for _, r := range rules {
+		fmt.Fprintf(b, "%-28s %-8s %s\n", r.ID, r.Severity, r.Title)
+	}
+	return b.Flush()
+}
