@@ -24,3 +24,24 @@ func ObstacleOf(err error) Obstacle {
 	o, _ := errors.AsType[Obstacle](err)
 	return o
 }
+
+// SkippedError means that a definition is not expanded, or that its source is not fetched.
+type SkippedError struct {
+	Err error
+	// OnPurpose is true if the definition disables itself. Otherwise its objects are missing until Flux
+	// or Argo CD creates them.
+	OnPurpose bool
+	// Cause is the error that Err only quotes, if any. It is not wrapped, because it no longer ends the
+	// rendering.
+	Cause error
+}
+
+func (e *SkippedError) Error() string { return e.Err.Error() }
+
+func (e *SkippedError) Unwrap() error { return e.Err }
+
+// UnfetchedError means that something was not fetched here. A run that applies the manifests may be
+// able to fetch it.
+type UnfetchedError struct{ Message string }
+
+func (e *UnfetchedError) Error() string { return e.Message }

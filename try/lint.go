@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/entry"
 	"github.com/refloat-dev/refloat/try/linter"
@@ -89,7 +90,7 @@ func (t *Trial) stopped(c checked) []manifests.Problem {
 	}
 	for _, f := range c.Report.Findings {
 		inChart := func(p string) bool {
-			return len(c.target.Values[p]) == 0 && entry.Within(f.Origin.File, p) && helm.IsChart(t.current.FS, p)
+			return len(c.target.Values[p]) == 0 && entry.Within(f.Origin.File, p) && chart.IsChart(t.current.FS, p)
 		}
 		if f.Severity == lint.Error && strings.HasPrefix(f.Rule, "invalid-") && slices.ContainsFunc(c.target.Guessed, inChart) {
 			return []manifests.Problem{{Origin: f.Origin, Message: f.Message}}
@@ -156,7 +157,7 @@ func (t *Trial) checkTogether(ctx context.Context, c target, faults []manifests.
 // ofPath returns the faults to report for a path that does not render. If it is only a guess, they are no errors,
 // unless it is a chart that no values can render.
 func (t *Trial) ofPath(c target, p string, found []manifests.Problem) []manifests.Problem {
-	f, isChart := found[0], helm.IsChart(t.current.FS, p)
+	f, isChart := found[0], chart.IsChart(t.current.FS, p)
 	template, ofTemplate := errors.AsType[*helm.TemplateError](f.Err)
 	neverRenders := isChart && ofTemplate && template.Syntax
 	if !slices.Contains(c.Guessed, p) || f.Unchecked() || neverRenders {

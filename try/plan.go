@@ -68,7 +68,7 @@ func Plan(r Request) (plan *v1beta1.RecoveryPlan, omitted int) {
 			})
 		}
 	}
-	for _, m := range r.Options.Helm.Mirrors {
+	for _, m := range r.Options.Sources.Mirrors {
 		spec.DependencyMirrors = append(spec.DependencyMirrors, v1beta1.Mirror{From: m.From, To: m.To})
 	}
 	return &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: r.Name}, Spec: spec}, omitted

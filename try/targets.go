@@ -19,7 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
-	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/entry"
 )
@@ -95,7 +95,7 @@ func (t *Trial) withValues(clusters []entry.Cluster) (all []target) {
 		if len(t.Values) > 0 {
 			c.Values = map[string][]string{}
 			for _, p := range c.Paths {
-				if helm.IsChart(t.current.FS, p) {
+				if chart.IsChart(t.current.FS, p) {
 					c.Values[p], c.Guessed = t.fromRoot(t.Values), text.Without(c.Guessed, p)
 				}
 			}

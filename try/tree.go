@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/manifests/check/lint"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/try/entry"
@@ -18,11 +18,11 @@ import (
 const ClusterFile = ".refloat-cluster"
 
 // commitTree commits the working tree and ClusterFile to a new repository in a directory, and reads it.
-func commitTree(ctx context.Context, tree *worktree.Tree, repository string) (*source.Snapshot, error) {
+func commitTree(ctx context.Context, tree *worktree.Tree, repository string) (*git.Snapshot, error) {
 	if err := tree.Commit(ctx, repository, map[string]string{ClusterFile: sandbox.ClusterTemplate}, time.Now()); err != nil {
 		return nil, fmt.Errorf("read the working tree: %w", err)
 	}
-	snapshot, err := source.Fetch(ctx, source.Options{URL: repository})
+	snapshot, err := git.Fetch(ctx, git.Options{URL: repository})
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +43,7 @@ func (t *Trial) Push(broken bool) (string, error) {
 }
 
 // baseCommit returns a commit, branch or tag, as if it were on the branch of the working tree; nil if ref is empty.
-func baseCommit(ctx context.Context, tree *worktree.Tree, ref string, current *source.Snapshot) (*source.Snapshot, error) {
+func baseCommit(ctx context.Context, tree *worktree.Tree, ref string, current *git.Snapshot) (*git.Snapshot, error) {
 	if ref == "" {
 		return nil, nil
 	}
@@ -51,7 +51,7 @@ func baseCommit(ctx context.Context, tree *worktree.Tree, ref string, current *s
 	if err != nil {
 		return nil, err
 	}
-	base, err := source.Fetch(ctx, source.Options{URL: tree.Root, Commit: commit})
+	base, err := git.Fetch(ctx, git.Options{URL: tree.Root, Commit: commit})
 	if err == nil {
 		base.Ref, base.Origin, base.Aliases = current.Ref, current.Origin, current.Aliases
 	}

@@ -13,10 +13,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
@@ -66,7 +65,7 @@ type Trial struct {
 	warned  map[string]bool
 	survey  *entry.Survey
 	// current has the working tree, and base the commit of Base; it may be nil.
-	current, base *source.Snapshot
+	current, base *git.Snapshot
 }
 
 // Driller runs drills in a sandbox.
@@ -118,7 +117,7 @@ func (t *Trial) open(ctx context.Context) (err error) {
 	remotes := t.Tree.Addresses()
 	t.survey = entry.Find(t.current.FS, t.Tree.Dir, remotes)
 	for _, alias := range t.survey.Aliases {
-		shown := redact.Printable(flux.Redacted(alias))
+		shown := redact.Printable(redact.URL(alias))
 		t.Say("The manifests name %s, which is read from the working tree.", shown)
 		if t.survey.Unsure(alias, remotes) {
 			t.guessed = append(t.guessed, shown+" was taken for this repository (confirm that with git remote add upstream URL)")

@@ -24,7 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 const shopState = `apiVersion: v1
@@ -58,7 +58,7 @@ func plane(t *testing.T) (client kubernetes.Interface, kubeconfig, repository st
 	repository, kubeconfig = filepath.Join(dir, "repository"), filepath.Join(dir, "kubeconfig")
 	must(t, os.MkdirAll(filepath.Join(repository, "state"), 0o700))
 	must(t, os.WriteFile(filepath.Join(repository, "state", "shop.yaml"), []byte(shopState), 0o600))
-	snapshot, err := source.Directory(repository)
+	snapshot, err := git.Directory(repository)
 	must(t, err)
 	rendered, err := render.Render(t.Context(), snapshot, []string{"state"}, render.Options{})
 	must(t, err)

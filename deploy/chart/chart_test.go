@@ -23,6 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/deploy/chart"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	helmchart "github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 const image = "example.com/refloat:v1.2.3"
@@ -43,7 +44,7 @@ func render(t *testing.T, namespace, values string, apis ...string) (objects, er
 		tree["refloat/"+name] = &fstest.MapFile{Data: data}
 	}
 	request := helm.Request{ReleaseName: "refloat", Namespace: namespace, KubeVersion: "v1.36.3", APIVersions: apis, Unplaced: true}
-	if request.Chart, err = helm.FromFS(t.Context(), tree, "refloat", helm.TreeOptions{}); err != nil {
+	if request.Chart, err = helmchart.FromFS(t.Context(), tree, "refloat", helmchart.TreeOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	if request.Values, err = helm.ParseValues("values", []byte(values)); err != nil {

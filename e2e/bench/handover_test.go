@@ -23,6 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // handedOver is a repository for Flux with fields that an API server changes or adds: quantities, a
@@ -163,7 +164,7 @@ func standIns(t *testing.T, addresses []string) (o gitops.Options) {
 		if strings.HasPrefix(from, "oci://") {
 			to = server.OCI()
 		}
-		o.Helm.Mirrors = append(o.Helm.Mirrors, gitops.Mirror{From: from, To: to})
+		o.Sources.Mirrors = append(o.Sources.Mirrors, source.Mirror{From: from, To: to})
 	}
 	return o
 }
@@ -193,7 +194,7 @@ func TestFluxFindsNothingToChange(t *testing.T) {
 func handOverAll(t *testing.T, repositories map[string]handOver) {
 	for name, c := range repositories {
 		t.Run(name, func(t *testing.T) {
-			objects, live := rebuilt(t, &source.Snapshot{
+			objects, live := rebuilt(t, &git.Snapshot{
 				FS: c.files, URL: "https://git.example.com/fleet.git", Ref: "refs/heads/main", Commit: strings.Repeat("c", 40),
 			}, c.path, standIns(t, c.charts))
 			if len(objects) < c.least {
@@ -205,7 +206,7 @@ func handOverAll(t *testing.T, repositories map[string]handOver) {
 }
 
 // rebuilt applies a repository to a new control plane.
-func rebuilt(t *testing.T, snapshot *source.Snapshot, path string, options gitops.Options) ([]manifests.Object, client.Client) {
+func rebuilt(t *testing.T, snapshot *git.Snapshot, path string, options gitops.Options) ([]manifests.Object, client.Client) {
 	t.Helper()
 	ctx := t.Context()
 	plane, err := testenv.Start(ctx, testenv.Options{Nodes: 2})

@@ -21,7 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/recovery/exposure"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -61,7 +61,7 @@ func benchPoints(ctx context.Context, out io.Writer, s settings) error {
 // modelPoint returns what all points have in common: a plan with the defaults of the API server, its Secret and the
 // inventory.
 func modelPoint(ctx context.Context, base string) (p point.Point, err error) {
-	rendered, err := render.Render(ctx, &source.Snapshot{FS: os.DirFS(base)}, nil, render.Options{})
+	rendered, err := render.Render(ctx, &git.Snapshot{FS: os.DirFS(base)}, nil, render.Options{})
 	if err != nil {
 		return p, err
 	}
@@ -166,7 +166,7 @@ func newLibrary(dir string) (*point.Library, error) {
 // storePoint does what a run does after its verification. The run has fetched the commit long before.
 func storePoint(ctx context.Context, library *point.Library, p point.Point, repository, plan string, n int) (time.Duration, error) {
 	read := inputs.New(nil)
-	snapshot, err := source.Fetch(ctx, source.Options{URL: "file://" + repository, Branch: "main", Inputs: read})
+	snapshot, err := git.Fetch(ctx, git.Options{URL: "file://" + repository, Branch: "main", Inputs: read})
 	if err != nil {
 		return 0, err
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -83,7 +83,7 @@ func (b *snapshots) growth(ctx context.Context, out io.Writer, s settings) error
 		fmt.Fprintln(os.Stderr, "the size of snapshots needs kube-prometheus: make bench CASES=DIR")
 		return nil
 	}
-	rendered, err := render.Render(ctx, &source.Snapshot{FS: os.DirFS(filepath.Join(s.cases, "kube-prometheus"))}, nil, render.Options{})
+	rendered, err := render.Render(ctx, &git.Snapshot{FS: os.DirFS(filepath.Join(s.cases, "kube-prometheus"))}, nil, render.Options{})
 	if err != nil {
 		return err
 	}

@@ -23,7 +23,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // The cases were recorded with these values, and the peer uses them too.
@@ -227,12 +228,12 @@ func argoOmitEmpty(value any) {
 // argoExpand uses the options of "refloat plan --offline". A plan may stop only if Argo CD has no
 // complete answer either. Then the other units are still compared.
 func argoExpand(ctx context.Context, in Input, expected Answer) (*gitops.Result, error) {
-	snap, err := source.Directory(in.Dir)
+	snap, err := git.Directory(in.Dir)
 	if err != nil {
 		return nil, err
 	}
 	snap.Commit, snap.Ref = argoCommit, "refs/heads/main"
-	o := gitops.Options{Helm: gitops.ChartOptions{Offline: true, KubeVersion: argoKubeVersion}, Mode: gitops.Partial}
+	o := gitops.Options{Options: render.Options{Offline: true}, KubeVersion: argoKubeVersion, Mode: gitops.Partial}
 	o.ArgoCD.Sync = []string{"*"} // the recorded answers are those of a sync
 	if in.URL != argoURL {        // the cases must work without their address
 		o.Repository.URLs = []string{in.URL}

@@ -20,7 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // fluxEntry is the Kustomization with which the peer reads the entry point. Refloat needs none.
@@ -124,7 +124,7 @@ func (a fluxAnswer) answer() Answer {
 // Refloat and Flux fail does it continue like "refloat lint", to compare the other units.
 func renderLikeFlux(ctx context.Context, in Input, expected Answer) (Answer, error) {
 	actual := Answer{Objects: map[string]any{}, Failed: map[string]string{}}
-	snapshot := &source.Snapshot{FS: os.DirFS(in.Dir), URL: in.Dir, Origin: in.URL, Ref: "commit", Commit: strings.Repeat("c", 40)}
+	snapshot := &git.Snapshot{FS: os.DirFS(in.Dir), URL: in.Dir, Origin: in.URL, Ref: "commit", Commit: strings.Repeat("c", 40)}
 	options, err := fluxOptions(in)
 	if err != nil {
 		return actual, err
@@ -192,7 +192,7 @@ func fluxFailures(result *gitops.Result, expected Answer) map[string]string {
 }
 
 func fluxOptions(in Input) (gitops.Options, error) {
-	o := gitops.Options{Mode: gitops.Partial, Helm: gitops.ChartOptions{Offline: true, KubeVersion: helm.DefaultKubeVersion}}
+	o := gitops.Options{Mode: gitops.Partial, Options: render.Options{Offline: true}, KubeVersion: helm.DefaultKubeVersion}
 	o.KnownKinds = map[schema.GroupKind]bool{}
 	for kind := range strings.FieldsSeq(`Kustomization.kustomize HelmRelease.helm GitRepository.source OCIRepository.source
 		HelmRepository.source HelmChart.source Bucket.source Alert.notification Provider.notification Receiver.notification

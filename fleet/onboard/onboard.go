@@ -26,7 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -86,13 +86,13 @@ type Importer struct {
 	namespace string
 	options   Options
 	// fetched has each revision once, because a fleet often has one repository.
-	fetched map[string]func() (*source.Snapshot, error)
+	fetched map[string]func() (*git.Snapshot, error)
 }
 
 // New returns an Importer.
 func New(c client.Client, namespace string, o Options) *Importer {
 	return &Importer{
-		client: c, namespace: namespace, options: o, fetched: map[string]func() (*source.Snapshot, error){},
+		client: c, namespace: namespace, options: o, fetched: map[string]func() (*git.Snapshot, error){},
 		clusters: &capi.Clusters{Client: c, Reader: c, Clock: clock.RealClock{}, Records: access.Records(c)},
 	}
 }
@@ -243,16 +243,16 @@ func (i *Importer) render(ctx context.Context, d *Draft) *template.Manifests {
 	return m
 }
 
-func exists(snapshot *source.Snapshot, dir string) bool {
+func exists(snapshot *git.Snapshot, dir string) bool {
 	_, err := fs.Stat(snapshot.FS, path.Clean("./"+dir))
 	return err == nil
 }
 
-func (i *Importer) fetch(ctx context.Context, src v1beta1.GitSource) (*source.Snapshot, error) {
+func (i *Importer) fetch(ctx context.Context, src v1beta1.GitSource) (*git.Snapshot, error) {
 	key := fmt.Sprint(src.URL, src.Ref)
 	if i.fetched[key] == nil {
-		i.fetched[key] = sync.OnceValues(func() (*source.Snapshot, error) {
-			return source.Fetch(ctx, engine.SourceOptions(src, engine.Access{}))
+		i.fetched[key] = sync.OnceValues(func() (*git.Snapshot, error) {
+			return git.Fetch(ctx, engine.SourceOptions(src, engine.Access{}))
 		})
 	}
 	return i.fetched[key]()

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 func TestChartUsesTheImageOfItsVersion(t *testing.T) {
@@ -19,7 +20,7 @@ func TestChartUsesTheImageOfItsVersion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	chart, err := helm.FromArchive(data, helm.Limits{})
+	chart, err := chart.FromArchive(data, chart.Limits{})
 	if err != nil {
 		t.Fatal(err)
 	}

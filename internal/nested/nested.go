@@ -142,3 +142,13 @@ func AllMaps(tree any) (all []map[string]any) {
 	})
 	return all
 }
+
+// ConvertIntegers returns a deep copy with another type of integers.
+func ConvertIntegers[From, To int | int64](v any) any {
+	return ConvertLeaves(v, func(leaf any) any {
+		if n, ok := leaf.(From); ok {
+			return To(n)
+		}
+		return leaf
+	})
+}

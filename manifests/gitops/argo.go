@@ -15,18 +15,18 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // argoTool expands definitions of Argo CD. Any unit may render its settings. When they change, the
 // tool expands the definitions that used them again.
 type argoTool struct {
-	snapshot *source.Snapshot
+	snapshot *git.Snapshot
 	renderer *argoRenderer
 	state    *state
 
@@ -59,7 +59,7 @@ type basis struct {
 // scope is the scope of a kind, if known.
 type scope struct{ namespaced, known bool }
 
-func newArgoTool(snap *source.Snapshot, o Options, inner render.Options, charts *Charts) *argoTool {
+func newArgoTool(snap *git.Snapshot, o Options, inner render.Options, charts *Charts) *argoTool {
 	t := &argoTool{
 		snapshot: snap, state: newState(), adopted: map[string]string{},
 		generated: map[manifests.ID]manifests.ID{}, after: map[manifests.ID][]manifests.Dependency{},
@@ -225,7 +225,7 @@ func (t *argoTool) warnings() []string {
 	all := append(slices.Clone(t.settingWarnings), t.noneHere()...)
 	for _, url := range t.adopted {
 		all = append(all, fmt.Sprintf("%s is treated as this repository, because it is the only one that the Applications name; "+
-			"if it is another one, set the address of this one with git remote add origin URL", flux.Redacted(url)))
+			"if it is another one, set the address of this one with git remote add origin URL", redact.URL(url)))
 	}
 	return all
 }
@@ -277,8 +277,8 @@ func (t *argoTool) application(ctx context.Context, def manifests.Object) (*decl
 	t.elsewhere[id] = x.Elsewhere
 	if x.Unit == nil {
 		err := fmt.Errorf("%s: %s: %s", def.Origin, unitName(id), x.LeftOut)
-		if unfetched := (*flux.UnfetchedError)(nil); errors.As(x.Cause, &unfetched) {
-			err = &flux.UnfetchedError{Message: err.Error()}
+		if unfetched := (*manifests.UnfetchedError)(nil); errors.As(x.Cause, &unfetched) {
+			err = &manifests.UnfetchedError{Message: err.Error()}
 		}
 		return nil, &skippedError{OnPurpose: x.OnPurpose, Err: err, Cause: x.Cause}
 	}

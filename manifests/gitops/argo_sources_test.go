@@ -2,6 +2,7 @@ package gitops
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"slices"
@@ -12,8 +13,9 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 func TestAddressesOfTheRepository(t *testing.T) {
@@ -24,7 +26,7 @@ func TestAddressesOfTheRepository(t *testing.T) {
 		options       Options
 	}{
 		"written differently": {from: mine},
-		"a mirror":            {from: fork, options: Options{Repository: flux.Repository{URLs: []string{fork}}}},
+		"a mirror":            {from: fork, options: Options{Repository: source.Repository{URLs: []string{fork}}}},
 		"a directory":         {from: fork, warning: "is treated as this repository, because it is the only one that the Applications name"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -55,9 +57,13 @@ func TestAddressesOfTheRepository(t *testing.T) {
 }
 
 // elsewhere returns snapshots for other repositories.
-type elsewhere map[string]*source.Snapshot
+type elsewhere map[string]*git.Snapshot
 
-func (e elsewhere) Fetch(_ context.Context, r flux.GitRequest) (*source.Snapshot, error) {
+func (elsewhere) Layer(context.Context, source.OCIReference) (*source.OCIArtifact, error) {
+	return nil, errors.ErrUnsupported
+}
+
+func (e elsewhere) Git(_ context.Context, r source.GitRequest) (*git.Snapshot, error) {
 	key := r.URL + " " + r.Revision
 	if s := e[key]; s != nil {
 		return s, nil
@@ -70,7 +76,7 @@ func TestOtherRepositoriesAreFetched(t *testing.T) {
 	other.Commit = strings.Repeat("d", 40)
 	git := elsewhere{"https://git.example.com/else/where.git v1": other}
 	repo := guestbook().with(files{"argocd/else.yaml": strings.NewReplacer(fleet, "https://git.example.com/else/where.git", "main", "v1").Replace(application("else", "deploy"))})
-	r := expanded(t, repo, Options{Git: git}, "argocd")
+	r := expanded(t, repo, Options{sources: git}, "argocd")
 	if o := object(t, r, "ConfigMap shop/x"); o.Origin.File != "https://git.example.com/else/where.git@dddddddddddd:deploy/x.yaml" {
 		t.Errorf("comes from %s", o.Origin)
 	}
@@ -99,8 +105,8 @@ func TestChartsOfApplications(t *testing.T) {
 	secret := BootstrapSecret{Kind: "Secret", Namespace: "argocd", Name: "charts", Labels: map[string]string{secretType: "repository"}, Data: map[string][]byte{
 		"url": []byte(server.Repository()), "username": []byte("reader"), "password": []byte(canary)}}
 	refused(t, repo, Options{}, "s", "answered 401")
-	refused(t, repo, Options{Helm: ChartOptions{Offline: true}}, "s", "Application.argoproj.io argocd/demo (s/app.yaml:", "source 1, chart demo of", "is not fetched offline")
-	dead := Options{Helm: ChartOptions{Mirrors: []Mirror{{From: server.Repository(), To: "http://127.0.0.1:1/none"}}}}
+	refused(t, repo, Options{Options: render.Options{Offline: true}}, "s", "Application.argoproj.io argocd/demo (s/app.yaml:", "source 1, chart demo of", "is not fetched offline")
+	dead := Options{Sources: source.Options{Mirrors: source.Mirrors{{From: server.Repository(), To: "http://127.0.0.1:1/none"}}}}
 	refused(t, repo, dead, "s", "cannot be read", "--mirror")
 	with := Options{BootstrapSecrets: []BootstrapSecret{secret}}
 	r := expanded(t, repo, with, "s")
@@ -145,8 +151,8 @@ func TestAnotherRepositoryIsNeverTakenForThisOne(t *testing.T) {
 			clone.URL, clone.Origin = "/fleet", fleet
 			directory := repo.snapshot()
 			directory.URL = "/fleet"
-			for _, snap := range []*source.Snapshot{repo.snapshot(), clone, directory} {
-				r, err := Expand(t.Context(), snap, []string{"s"}, Options{Remotes: &RemoteOptions{}})
+			for _, snap := range []*git.Snapshot{repo.snapshot(), clone, directory} {
+				r, err := Expand(t.Context(), snap, []string{"s"}, Options{})
 				if err != nil {
 					t.Fatal(err)
 				}

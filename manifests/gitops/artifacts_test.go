@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 // pushed returns an artifact with one ConfigMap that is named after the version.
@@ -29,7 +30,7 @@ func fromArtifact(address string, spec ...string) files {
 }
 
 func registryOptions(server *charttest.Server) Options {
-	return Options{Remotes: &RemoteOptions{}, Helm: ChartOptions{Mirrors: []Mirror{{From: "oci://registry.example.com", To: "oci://" + server.Host()}}}}
+	return Options{Sources: source.Options{Mirrors: source.Mirrors{{From: "oci://registry.example.com", To: "oci://" + server.Host()}}}}
 }
 
 const appURL = "oci://registry.example.com/team/app"
@@ -53,8 +54,8 @@ func TestArtifactsArePulledByTheirReference(t *testing.T) {
 	} {
 		t.Run(spec, func(t *testing.T) {
 			r := expanded(t, fromArtifact(appURL, spec), registryOptions(server), "s")
-			if len(r.Sources) != 1 || r.Sources[0].URL != appURL || r.Sources[0].Requested != want.requested || r.Sources[0].Revision != digests[want.version] || !strings.HasPrefix(r.Sources[0].Digest, "sha256:") {
-				t.Fatalf("sources %+v, want %s", r.Sources, digests[want.version])
+			if len(r.Pins) != 1 || r.Pins[0].URL != appURL || r.Pins[0].Requested != want.requested || r.Pins[0].Revision != digests[want.version] || !strings.HasPrefix(r.Pins[0].Digest, "sha256:") {
+				t.Fatalf("sources %+v, want %s", r.Pins, digests[want.version])
 			}
 			o := object(t, r, "ConfigMap x/"+want.object+"-"+strings.ReplaceAll(want.version, ".", "-"))
 			if o.Origin.File != appURL+"@"+digests[want.version][:19]+":deploy/cm.yaml" {
@@ -71,29 +72,29 @@ func TestArtifactsArePinned(t *testing.T) {
 	server := charttest.New(t)
 	server.Put(pushed("latest"))
 	o := registryOptions(server)
-	o.Helm.CacheDir = t.TempDir()
+	o.Sources.ChartCacheDir = t.TempDir()
 	state := fromArtifact(appURL)
 	first := expanded(t, state, o, "s")
 	moved := pushed("latest")
 	moved.Layers[0].Data = charttest.PackFiles(map[string]string{"deploy/cm.yaml": cm("moved")})
 	server.Put(moved)
-	if r := expanded(t, state, o, "s"); r.Digest == first.Digest || r.Sources[0].Revision == first.Sources[0].Revision {
-		t.Errorf("without pins: %+v", r.Sources)
+	if r := expanded(t, state, o, "s"); r.Digest == first.Digest || r.Pins[0].Revision == first.Pins[0].Revision {
+		t.Errorf("without pins: %+v", r.Pins)
 	}
-	o.Remotes.Pins = first.Sources
-	if r := expanded(t, state, o, "s"); r.Digest != first.Digest || !slices.Equal(r.Sources, first.Sources) {
-		t.Errorf("with pins: %+v, want %+v", r.Sources, first.Sources)
+	o.Sources.Pins = first.Pins
+	if r := expanded(t, state, o, "s"); r.Digest != first.Digest || !slices.Equal(r.Pins, first.Pins) {
+		t.Errorf("with pins: %+v, want %+v", r.Pins, first.Pins)
 	}
 	before := len(server.Requests())
 	expanded(t, state, o, "s")
 	if n := len(server.Requests()) - before; n != 0 {
 		t.Errorf("a pinned artifact in the cache took %d requests", n)
 	}
-	o.Helm.CacheDir = t.TempDir()
+	o.Sources.ChartCacheDir = t.TempDir()
 	if r := expanded(t, state, o, "s"); r.Digest != first.Digest {
 		t.Error("without the cache another artifact is taken")
 	}
-	o.Helm.CacheDir, o.Remotes.Pins[0].Digest = t.TempDir(), "sha256:"+strings.Repeat("0", 64)
+	o.Sources.ChartCacheDir, o.Sources.Pins[0].Digest = t.TempDir(), "sha256:"+strings.Repeat("0", 64)
 	refused(t, state, o, "s", "has the digest", "not sha256:0000")
 }
 
@@ -103,12 +104,12 @@ func TestArtifactsAndCredentials(t *testing.T) {
 	server.RequireBasic("reader", canary)
 	direct := "oci://" + server.Host() + "/team/app"
 	state := fromArtifact(direct, "insecure: true", "secretRef: {name: pull}")
-	o := Options{Remotes: &RemoteOptions{}}
+	o := Options{}
 	refused(t, state, o, "s", "Secret flux-system/pull", "add it to spec.bootstrapSecrets of the plan")
 	o.BootstrapSecrets = []BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "pull", Data: map[string][]byte{
 		".dockerconfigjson": []byte(`{"auths":{"` + server.Host() + `":{"username":"reader","password":"` + canary + `"}}}`)}}}
 	r := expanded(t, state, o, "s")
-	for _, text := range append(slices.Clone(manifests.Lines(r.Warnings)), r.Sources[0].URL, r.Sources[0].Requested) {
+	for _, text := range append(slices.Clone(manifests.Lines(r.Warnings)), r.Pins[0].URL, r.Pins[0].Requested) {
 		if strings.Contains(text, canary) {
 			t.Errorf("%q holds a secret", text)
 		}
@@ -149,7 +150,7 @@ func TestArtifactsThatCannotBeUsed(t *testing.T) {
 	}
 	put("escapes", charttest.PackFiles(map[string]string{"../../etc/x.yaml": cm("x")}))
 	put("text", []byte("kind: ConfigMap"))
-	put("bomb", charttest.PackFiles(map[string]string{"deploy/cm.yaml": strings.Repeat("#", mostUnpacked/2)}))
+	put("bomb", charttest.PackFiles(map[string]string{"deploy/cm.yaml": strings.Repeat("#", 128<<20)}))
 	server.Put(charttest.Artifact{Name: "team/app", Tag: "none"})
 	const kustomization, repository = "s/all.yaml:2: Kustomization flux-system/app", "OCIRepository.source.toolkit.fluxcd.io flux-system/app"
 	for spec, wants := range map[string][]string{
@@ -171,19 +172,15 @@ func TestArtifactsThatCannotBeUsed(t *testing.T) {
 	}
 	refused(t, fromArtifact("oci://registry.example.com/team/gone", "ref: {tag: x}"), registryOptions(server), "s", "registry oci://", "check the address and the reference")
 	offline := registryOptions(server)
-	offline.Helm.Offline = true
+	offline.Offline = true
 	refused(t, fromArtifact(appURL), offline, "s", "is an OCI artifact ("+appURL+") and is not fetched offline")
-	bounded := registryOptions(server)
-	bounded.Bounds.Artifacts = 1
-	two := fromArtifact(appURL, "ref: {tag: 1.0.0}").with(files{"s/b.yaml": strings.ReplaceAll(fromArtifact(appURL, "ref: {semver: 1.x}")["s/all.yaml"], "name: app", "name: b")})
-	refused(t, two, bounded, "s", "more than 1 artifacts in one plan")
 }
 
 func TestARegistryThatHangs(t *testing.T) {
 	server := charttest.New(t)
 	server.Hang()
 	o := registryOptions(server)
-	o.Remotes.Limits.Duration = 2 * time.Second
+	o.Sources.Limits.Duration = 2 * time.Second
 	_, err := Expand(context.Background(), fromArtifact(appURL).snapshot(), []string{"s"}, o)
 	var unreachable *manifests.UnreachableError
 	if !errors.As(err, &unreachable) || !strings.Contains(err.Error(), "did not answer in time") || !strings.Contains(err.Error(), "Kustomization flux-system/app") {

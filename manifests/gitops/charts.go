@@ -15,78 +15,31 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
-
-// ChartOptions configure how Refloat fetches and renders charts.
-type ChartOptions struct {
-	// CacheDir stores archives by digest; "" disables the cache.
-	CacheDir string
-	// CacheOutput also stores the output of charts in CacheDir, unless a bootstrap Secret has values. It is for callers
-	// that apply nothing: in a run, a value can also be a password that another chart has generated.
-	CacheOutput bool
-	// Mirrors replace the repositories that the manifests name.
-	Mirrors []Mirror
-	// Pins are the charts of an earlier expansion. Refloat uses the same charts again, even if
-	// their repositories have changed.
-	Pins []ChartPin
-	// Frozen are releases of an earlier expansion of the same commit. They are not rendered again.
-	Frozen []FrozenRelease
-	// KubeVersion is the Kubernetes version that templates see; "" for the version of the built-in
-	// kinds.
-	KubeVersion string
-	// Offline fetches nothing. Definitions that need the network are skipped.
-	Offline bool
-}
-
-// ChartPin is a fetched chart: the request and the result.
-type ChartPin struct {
-	// Repository is the address in the manifests, without credentials. Name is the name of the
-	// chart; "" if the repository is the chart itself.
-	Repository, Name string
-	// Requested is a version, a range, a tag or a digest, as written in the manifests.
-	Requested string
-	// Version and Digest belong to the archive. Manifest is the digest of the manifest in an OCI
-	// registry.
-	Version, Digest, Manifest string
-}
-
-// pinKey identifies requests for the same chart.
-type pinKey struct{ repository, name, requested string }
-
-func (p ChartPin) key() pinKey { return pinKey{p.Repository, p.Name, p.Requested} }
 
 // Charts renders Helm charts for one expansion. It implements flux.Charts.
 type Charts struct {
-	// rendered is true once a chart was rendered.
-	rendered atomic.Bool
+	// rendered is true once a chart was rendered, and readClock once a template has asked for the time.
+	rendered, readClock atomic.Bool
 
-	options ChartOptions
-	fetcher *helm.Fetcher
-	partial bool                      // skip charts that cannot be fetched: see Mode
-	known   map[schema.GroupKind]bool // see Options.KnownKinds
-	values  map[string][]string       // see Options.PathValues
-	pins    map[pinKey]ChartPin
-	screen  *screening
-	asked   *exchanges
+	options  Options
+	resolver *source.Resolver
 
 	engine helm.Engine
-	// background has the work that was started in advance. downloads has a place for each download at a time.
+	// background has the work that was started in advance.
 	background sync.WaitGroup
-	downloads  chan struct{}
 
 	mu sync.Mutex
 	// conditions are those of the charts that were rendered since the last call of takeConditions.
 	conditions []condition
-	// fetched has the download for each request, also one that failed.
-	fetched map[string]func() (*helm.Fetched, error)
-	taken   map[pinKey]ChartPin
-	given   map[releaseKey]FrozenRelease
-	frozen  map[releaseKey]FrozenRelease
+	given      map[releaseKey]FrozenRelease
+	frozen     map[releaseKey]FrozenRelease
 	// ofPaths has the release of each state path that is a chart.
 	ofPaths map[string]Handover
 }
@@ -107,29 +60,20 @@ func (c *Charts) takeConditions() (all []condition) {
 	return all
 }
 
-// NewCharts returns a renderer for one expansion. Create a new one for each expansion.
-func NewCharts(o ChartOptions) *Charts {
-	c := &Charts{
-		options: o, fetcher: &helm.Fetcher{CacheDir: o.CacheDir}, pins: map[pinKey]ChartPin{},
-		fetched: map[string]func() (*helm.Fetched, error){}, taken: map[pinKey]ChartPin{}, downloads: make(chan struct{}, parallelDownloads),
-		given: map[releaseKey]FrozenRelease{}, frozen: map[releaseKey]FrozenRelease{}, ofPaths: map[string]Handover{},
-	}
+// newCharts returns the renderer of charts for one expansion. screen may be nil.
+func newCharts(o Options, screen *screening) *Charts {
+	c := &Charts{options: o, given: map[releaseKey]FrozenRelease{}, frozen: map[releaseKey]FrozenRelease{}, ofPaths: map[string]Handover{}}
+	c.resolver = source.NewResolver(o.Sources, source.Policy{
+		Offline: o.Offline, Lenient: o.Mode.skips(), Inputs: o.Inputs, Allow: screen.check,
+	})
 	for _, f := range o.Frozen {
 		c.given[f.key()] = f
 	}
-	for _, p := range o.Pins {
-		c.pins[p.key()] = p
+	hasSecrets := slices.ContainsFunc(o.BootstrapSecrets, func(s BootstrapSecret) bool { return len(s.Data) > 0 })
+	if o.CacheOutput && !hasSecrets {
+		c.engine.CacheDir = o.Sources.ChartCacheDir
 	}
 	return c
-}
-
-// Taken returns the fetched charts, sorted.
-func (c *Charts) Taken() []ChartPin {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return slices.SortedFunc(maps.Values(c.taken), func(a, b ChartPin) int {
-		return cmp.Or(strings.Compare(a.Repository, b.Repository), strings.Compare(a.Name, b.Name), strings.Compare(a.Requested, b.Requested))
-	})
 }
 
 // Frozen returns the releases that render differently each time, sorted.
@@ -148,9 +92,9 @@ func (c *Charts) Frozen() []FrozenRelease {
 
 // Render implements flux.Charts.
 func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, error) {
-	found, err := c.find(ctx, r.Source)
+	found, pin, err := c.find(ctx, r.Source)
 	if err != nil {
-		return nil, c.withoutToken(r, err)
+		return nil, err
 	}
 	if r.Unrendered {
 		names, more := found.CRDs(!r.IncludeCRDs)
@@ -161,13 +105,12 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 		return nil, err
 	}
 	if r.DigestAsBuild {
-		if r.Build, err = c.shortDigest(ctx, *r.Source.OCI); err != nil {
-			return nil, err
-		}
+		_, digits, _ := strings.Cut(pin.Revision, ":")
+		r.Build = fmt.Sprintf("%.12s", digits)
 	}
 	r.Namespaced = func(gk schema.GroupKind) (namespaced, known bool) {
 		if namespaced, known = r.Scopes[gk]; !known {
-			namespaced, known = c.known[gk]
+			namespaced, known = c.options.KnownKinds[gk]
 		}
 		if !known { // it may become known when more is rendered
 			c.addCondition(func(crds []manifests.Object) bool {
@@ -190,22 +133,8 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 	return out, nil
 }
 
-// shortDigest returns the start of the digest of a chart's manifest.
-func (c *Charts) shortDigest(ctx context.Context, o flux.OCIReference) (string, error) {
-	ref, err := ociRef(o)
-	if err != nil {
-		return "", err
-	}
-	fetched, err := c.fetch(ctx, ref)
-	if err != nil {
-		return "", err
-	}
-	_, digits, _ := strings.Cut(fetched.Pinned.Manifest, ":")
-	return fmt.Sprintf("%.12s", digits), nil
-}
-
 // rendered converts the result for a unit of Flux.
-func rendered(r flux.ChartRequest, from *helm.Chart, result *helm.Result) *flux.Chart {
+func rendered(r flux.ChartRequest, from *chart.Chart, result *helm.Result) *flux.Chart {
 	unsteady(result, from)
 	out := &flux.Chart{
 		CRDs:      result.Objects[:result.Definitions:result.Definitions],
@@ -236,7 +165,7 @@ const unsteadily = "rendered differently each time by "
 
 // unsteady excludes fields that differ in each rendering from later comparisons, and adds a
 // warning.
-func unsteady(result *helm.Result, from *helm.Chart) {
+func unsteady(result *helm.Result, from *chart.Chart) {
 	if len(result.NonDeterministic) == 0 {
 		return
 	}
@@ -263,123 +192,52 @@ func unsteady(result *helm.Result, from *helm.Chart) {
 	}
 }
 
-// find reads or fetches a chart.
-func (c *Charts) find(ctx context.Context, s flux.ChartSource) (*helm.Chart, error) {
-	switch {
-	case s.Files != nil:
-		return c.fromTree(ctx, s.Files, s.Path, accessOf(s))
-	case s.OCI != nil:
-		ref, err := ociRef(*s.OCI)
-		if err != nil {
-			return nil, err
-		}
-		return chartOf(c.fetch(ctx, ref))
-	case s.Repository == nil:
-		return nil, errors.New("it has no source")
+// find reads or fetches a chart. Only a fetched one has a pin.
+func (c *Charts) find(ctx context.Context, s flux.ChartSource) (*chart.Chart, source.Pin, error) {
+	if s.Files != nil {
+		found, err := c.fromTree(ctx, s.Files, s.Path, accessOf(s))
+		return found, source.Pin{}, err
 	}
-	auth, err := authOf(s.Repository.URL, s.Repository.Credentials, s.Repository.Certificates)
+	ref, err := refOf(s)
 	if err != nil {
-		return nil, err
+		return nil, source.Pin{}, err
 	}
-	return chartOf(c.fetch(ctx, helm.Ref{
-		Repository: s.Repository.URL, Name: s.Repository.Chart, Version: s.Repository.Version,
-		PlainHTTP: s.Repository.Insecure, Auth: auth, PassCredentials: s.Repository.PassCredentials,
-	}))
+	return c.resolve(ctx, ref)
 }
 
-func chartOf(f *helm.Fetched, err error) (*helm.Chart, error) {
-	if err != nil {
-		return nil, err
+// refOf returns the request for a chart in a HelmRepository or an OCIRepository.
+func refOf(s flux.ChartSource) (chart.Ref, error) {
+	if r := s.Repository; r != nil {
+		auth, err := chart.AuthFrom(r.URL, r.Credentials, r.Certificates)
+		return chart.Ref{
+			Repository: r.URL, Name: r.Chart, Version: r.Version,
+			PlainHTTP: r.Insecure, Auth: auth, PassCredentials: r.PassCredentials, Provider: r.Provider,
+		}, err
 	}
-	return f.Chart, nil
-}
-
-// ociRef converts the reference of an OCIRepository.
-func ociRef(o flux.OCIReference) (helm.Ref, error) {
-	auth, err := authOf(o.URL, o.Credentials, o.Certificates)
-	ref := helm.Ref{Repository: o.URL, PlainHTTP: o.Insecure, Auth: auth, MediaType: o.MediaType}
+	ref, err := s.OCI.Ref()
 	switch {
-	case err != nil:
-		return ref, err
-	case o.Digest != "":
-		ref.Manifest = o.Digest
-	case o.SemVer != "" && o.SemverFilter != "":
-		return ref, &flux.SkippedError{
-			Err: fmt.Errorf("has a semverFilter, which is %w for charts: use a range in semver", manifests.Unsupported),
-		}
-	case o.SemVer != "":
-		ref.Version = o.SemVer
+	case err != nil || s.OCI.Digest != "":
+	case s.OCI.SemVer != "" && s.OCI.SemverFilter != "":
+		err = &manifests.SkippedError{Err: fmt.Errorf("has a semverFilter, which is %w for charts: use a range in semver", manifests.Unsupported)}
 	default:
-		ref.Version = cmp.Or(o.Tag, "latest")
+		ref.Version = cmp.Or(s.OCI.SemVer, s.OCI.Tag, "latest")
 	}
-	return ref, nil
+	return ref, err
 }
 
-func (c *Charts) fetchOnce(ctx context.Context, ref helm.Ref) (*helm.Fetched, error) {
-	want := pinKey{withoutCredentials(ref.Repository), ref.Name, cmp.Or(ref.Manifest, ref.Version)}
-	if ref.MediaType != "" && ref.MediaType != helm.LayerType {
-		want.requested += ", layer " + ref.MediaType
-	}
-	if c.options.Offline {
-		return nil, &flux.SkippedError{Err: fmt.Errorf("needs chart %s of %s, which is %w",
-			strings.TrimSpace(want.name+" "+want.requested), want.repository, manifests.Offline)}
-	}
-	if err := c.screen.check(ref.Repository, false, ref.Name, ref.Version, ref.Manifest); err != nil {
-		return nil, err
-	}
-	// A chart that one source read with its credentials must not be served to a source without
-	// them.
-	key := text.Digest(fmt.Sprintf("%#v", ref))
-	c.mu.Lock()
-	download := c.fetched[key]
-	if download == nil {
-		download = sync.OnceValues(func() (*helm.Fetched, error) { return c.download(ctx, want, ref) })
-		c.fetched[key] = download
-	}
-	c.mu.Unlock()
-	if stageOf(ctx) == startsDownload {
-		c.inBackground(func() { _, _ = download() })
-		return nil, errStarted
-	}
-	got, err := download()
-	if err != nil || stageOf(ctx) != complete {
-		return got, err
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.taken[want] = ChartPin{
-		Repository: want.repository, Name: want.name, Requested: want.requested,
-		Version: got.Pinned.Version, Digest: got.Pinned.Digest, Manifest: got.Pinned.Manifest,
-	}
-	return got, nil
-}
-
-// download fetches the chart for a request from its mirror, or the one that is pinned.
-func (c *Charts) download(ctx context.Context, want pinKey, ref helm.Ref) (*helm.Fetched, error) {
-	ref, err := redirected(ref, c.options.Mirrors)
-	if err != nil {
-		return nil, err
-	}
-	if pin, ok := c.pins[want]; ok {
-		ref.Version, ref.Digest, ref.Manifest = pin.Version, pin.Digest, pin.Manifest
-	}
-	ref.InputName = fmt.Sprintf("chart %s of %s", strings.TrimSpace(want.name+" "+want.requested), want.repository)
-	c.downloads <- struct{}{} // each download ends with ctx
-	defer func() { <-c.downloads }()
-	got, err := c.fetcher.Fetch(ctx, ref)
-	if err != nil {
-		return nil, c.skipIfUnavailable(ctx, ref, err)
-	}
-	return got, nil
+// fetch downloads a chart, or returns the pinned one.
+func (c *Charts) fetch(ctx context.Context, ref chart.Ref) (*chart.Chart, error) {
+	found, _, err := c.resolve(ctx, ref)
+	return found, err
 }
 
 // chartAccess returns the credentials for the repository of a dependency.
-type chartAccess func(repository string) (auth helm.Auth, passCredentials bool, err error)
+type chartAccess func(repository string) (auth chart.Auth, passCredentials bool, err error)
 
 // fromTree reads a chart from a repository. A chart does not contain the credentials for its
 // dependencies. access returns them if the definition that names the chart has them; it may be nil.
-func (c *Charts) fromTree(ctx context.Context, files fs.FS, dir string, access chartAccess) (*helm.Chart, error) {
-	return helm.FromFS(ctx, files, dir, helm.TreeOptions{Fetch: c.fetch, Auth: access})
+func (c *Charts) fromTree(ctx context.Context, files fs.FS, dir string, access chartAccess) (*chart.Chart, error) {
+	return chart.FromFS(ctx, files, dir, chart.TreeOptions{Fetch: c.fetch, Auth: access})
 }
 
 // accessOf returns the credentials of the source that the manifests declare for an address.
@@ -387,19 +245,19 @@ func accessOf(s flux.ChartSource) chartAccess {
 	if s.Declared == nil {
 		return nil
 	}
-	return func(repository string) (helm.Auth, bool, error) {
+	return func(repository string) (chart.Auth, bool, error) {
 		declared, err := s.Declared(repository)
 		if err != nil || declared == nil {
-			return helm.Auth{}, false, err
+			return chart.Auth{}, false, err
 		}
-		auth, err := authOf(declared.URL, declared.Credentials, declared.Certificates)
+		auth, err := chart.AuthFrom(declared.URL, declared.Credentials, declared.Certificates)
 		return auth, declared.PassCredentials, err
 	}
 }
 
 // withValuesFiles replaces the default values of the chart by the files that a request names, as
 // Flux does.
-func withValuesFiles(from *helm.Chart, r flux.ChartRequest) (*helm.Chart, error) {
+func withValuesFiles(from *chart.Chart, r flux.ChartRequest) (*chart.Chart, error) {
 	if len(r.ValuesFiles) == 0 {
 		return from, nil
 	}
@@ -425,7 +283,7 @@ func withValuesFiles(from *helm.Chart, r flux.ChartRequest) (*helm.Chart, error)
 	return from.WithValues(text), nil
 }
 
-func valuesFile(from *helm.Chart, s flux.ChartSource, name string) ([]byte, error) {
+func valuesFile(from *chart.Chart, s flux.ChartSource, name string) ([]byte, error) {
 	if s.Files == nil {
 		return from.ReadFile(name)
 	}

@@ -15,7 +15,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // webChart returns a chart that checks for a kind, uses a value and generates a random value.
@@ -41,7 +42,7 @@ func withChart(spec ...string) files {
 }
 
 func mirrored(server *charttest.Server) Options {
-	return Options{Helm: ChartOptions{Mirrors: []Mirror{{From: "https://charts.example.com", To: "http://127.0.0.1:1/none"}, {From: repositoryURL, To: server.Repository()}}}}
+	return Options{Sources: source.Options{Mirrors: source.Mirrors{{From: "https://charts.example.com", To: "http://127.0.0.1:1/none"}, {From: repositoryURL, To: server.Repository()}}}}
 }
 
 func TestChartsComeFromMirrorsAndArePinned(t *testing.T) {
@@ -49,25 +50,25 @@ func TestChartsComeFromMirrorsAndArePinned(t *testing.T) {
 	server.Add(webChart("1.0.0"))
 	o := mirrored(server)
 	first := expanded(t, withChart(), o, "s")
-	if len(first.Charts) != 1 {
-		t.Fatalf("charts %+v", first.Charts)
+	if len(first.Pins) != 1 {
+		t.Fatalf("charts %+v", first.Pins)
 	}
-	pin := first.Charts[0]
-	if pin.Repository != repositoryURL || pin.Name != "web" || pin.Requested != "1.x" || pin.Version != "1.0.0" || !strings.HasPrefix(pin.Digest, "sha256:") {
+	pin := first.Pins[0]
+	if pin.URL != repositoryURL || pin.Chart != "web" || pin.Requested != "1.x" || pin.Version != "1.0.0" || !strings.HasPrefix(pin.Digest, "sha256:") {
 		t.Errorf("pin %+v", pin)
 	}
 	server.Add(webChart("1.1.0"))
 	moved := expanded(t, withChart(), o, "s")
-	if moved.Charts[0].Version != "1.1.0" || moved.Digest == first.Digest {
-		t.Errorf("without pins: %+v", moved.Charts)
+	if moved.Pins[0].Version != "1.1.0" || moved.Digest == first.Digest {
+		t.Errorf("without pins: %+v", moved.Pins)
 	}
-	o.Helm.Pins = first.Charts
+	o.Sources.Pins = first.Pins
 	again := expanded(t, withChart(), o, "s")
-	if again.Digest != first.Digest || again.Charts[0] != pin {
-		t.Errorf("with pins: %+v, digest %s, want %s", again.Charts, again.Digest, first.Digest)
+	if again.Digest != first.Digest || again.Pins[0] != pin {
+		t.Errorf("with pins: %+v, digest %s, want %s", again.Pins, again.Digest, first.Digest)
 	}
-	o.Helm.Pins[0].Digest = "sha256:" + strings.Repeat("0", 64)
-	var digest *helm.DigestError
+	o.Sources.Pins[0].Digest = "sha256:" + strings.Repeat("0", 64)
+	var digest *chart.DigestError
 	if _, err := Expand(context.Background(), withChart().snapshot(), []string{"s"}, o); !errors.As(err, &digest) {
 		t.Errorf("a replaced chart: %v", err)
 	}
@@ -107,7 +108,7 @@ func TestFrozenReleasesRenderTheSame(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := json.Unmarshal(kept, &o.Helm.Frozen); err != nil {
+	if err := json.Unmarshal(kept, &o.Frozen); err != nil {
 		t.Fatal(err)
 	}
 	again := expanded(t, withChart(), o, "s")
@@ -170,24 +171,24 @@ func TestCredentialsInTheRepositoryAreNotSentToMirrors(t *testing.T) {
 	}
 	server.RequireBasic("m", "mirror-canary")
 	refused(t, repo, o, "s", "credentials")
-	o.Helm.Mirrors[1].Credentials = map[string][]byte{"username": []byte("m"), "password": []byte("mirror-canary")}
+	o.Sources.Mirrors[1].Credentials = map[string][]byte{"username": []byte("m"), "password": []byte("mirror-canary")}
 	expanded(t, repo, o, "s")
 }
 
 func TestOCICharts(t *testing.T) {
 	server := charttest.New(t)
 	server.Add(webChart("1.0.0"))
-	o := Options{Helm: ChartOptions{Mirrors: []Mirror{{From: "oci://registry.example.com/team", To: server.OCI()}}}}
+	o := Options{Sources: source.Options{Mirrors: source.Mirrors{{From: "oci://registry.example.com/team", To: server.OCI()}}}}
 	manifest := server.ManifestDigest("web", "1.0.0")
 	server.Add(webChart("1.2.0"))
 	for ref, want := range map[string]string{`{semver: ">= 1.0.0"}`: "1.2.0", "{tag: 1.0.0}": "1.0.0", `{digest: "` + manifest + `"}`: "1.0.0"} {
 		repo := files{"s/all.yaml": helmRelease("web", "chartRef: {kind: OCIRepository, name: o}") +
 			fluxObject("source.toolkit.fluxcd.io/v1", "OCIRepository", "o", "url: oci://registry.example.com/team/web", "ref: "+ref)}
 		r := expanded(t, repo, o, "s")
-		if len(r.Charts) != 1 || r.Charts[0].Version != want || r.Charts[0].Repository != "oci://registry.example.com/team/web" {
-			t.Errorf("%s: %+v, want %s", ref, r.Charts, want)
+		if len(r.Pins) != 1 || r.Pins[0].Version != want || r.Pins[0].URL != "oci://registry.example.com/team/web" {
+			t.Errorf("%s: %+v, want %s", ref, r.Pins, want)
 		}
-		if !strings.HasPrefix(r.Charts[0].Manifest, "sha256:") {
+		if !strings.HasPrefix(r.Pins[0].Revision, "sha256:") {
 			t.Errorf("%s: no digest of the manifest is pinned", ref)
 		}
 	}
@@ -197,7 +198,7 @@ func TestOCICharts(t *testing.T) {
 func TestChartsThatHaveToBeSignedAreLeftToFlux(t *testing.T) {
 	server := charttest.New(t)
 	server.Add(webChart("1.0.0"))
-	o := Options{Helm: ChartOptions{Mirrors: []Mirror{{From: "oci://registry.example.com/team", To: server.OCI()}}}}
+	o := Options{Sources: source.Options{Mirrors: source.Mirrors{{From: "oci://registry.example.com/team", To: server.OCI()}}}}
 	repository := fluxObject("source.toolkit.fluxcd.io/v1", "HelmRepository", "r", "type: oci", "url: oci://registry.example.com/team")
 	for name, c := range map[string]struct{ text, want string }{
 		"release": {helmRelease("web", "chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: r}, verify: {provider: cosign}}}") + repository,
@@ -233,8 +234,8 @@ func TestTheLayerOfAnOCIChartIsChosen(t *testing.T) {
 	} {
 		repo := files{"s/all.yaml": helmRelease("web", "chartRef: {kind: OCIRepository, name: o}") +
 			fluxObject("source.toolkit.fluxcd.io/v1", "OCIRepository", "o", "url: oci://registry.example.com/team/web", "ref: {tag: 1.0.0}", selector)}
-		if r := expanded(t, repo, registryOptions(server), "s"); len(r.Charts) != 1 || r.Charts[0].Version != want {
-			t.Errorf("%s gives %+v, want %s", selector, r.Charts, want)
+		if r := expanded(t, repo, registryOptions(server), "s"); len(r.Pins) != 1 || r.Pins[0].Version != want {
+			t.Errorf("%s gives %+v, want %s", selector, r.Pins, want)
 		}
 	}
 	none := files{"s/all.yaml": helmRelease("web", "chartRef: {kind: OCIRepository, name: o}") +
@@ -331,53 +332,6 @@ func TestChartPathsWithTheSameName(t *testing.T) {
 	apart := Options{Options: render.Options{PathNamespaces: map[string]string{"b/chart": "b"}}}
 	if r := expanded(t, repo, apart, "a/chart", "b/chart"); len(r.Handovers) != 2 {
 		t.Errorf("%d releases in two namespaces", len(r.Handovers))
-	}
-}
-
-func TestMirrorsAreChecked(t *testing.T) {
-	for _, m := range [][2]string{
-		{"quay.io", "oci://m.example.com"}, {"oci://quay.io", "https://m.example.com"}, {"https://a.example.com", "http://m.example.com"},
-		{"https://u:" + canary + "@a.example.com", "https://m.example.com"}, {"https://a.example.com", "https://u:" + canary + "@m.example.com"}, {"https://a.example.com", "file:///charts"},
-		{"ssh://a.example.com", "oci://m.example.com"}, {"ssh://git@a.example.com", "https://m.example.com"}, {"https://a.example.com", "ssh://m.example.com"},
-	} {
-		if err := (Mirror{From: m[0], To: m[1]}).Check(); err == nil || strings.Contains(err.Error(), canary) {
-			t.Errorf("%v: %v", m, err)
-		}
-	}
-	if err := (Mirror{From: "ssh://a.example.com", To: "https://m.example.com/git"}).Check(); err != nil {
-		t.Error(err)
-	}
-	for address, want := range map[string]string{
-		"oci://quay.io/a/b": "oci://m.example.com/quay/a/b", "oci://quay.io": "oci://m.example.com/quay", "oci://quay.iox/a": "oci://quay.iox/a",
-	} {
-		got, err := redirected(helm.Ref{Repository: address}, []Mirror{{From: "oci://quay.io/", To: "oci://m.example.com/quay/"}})
-		if err != nil || got.Repository != want {
-			t.Errorf("%s: %s, %v, want %s", address, got.Repository, err, want)
-		}
-	}
-}
-
-// TestRegistryCredentialsMatchThePath uses several teams on one registry host.
-func TestRegistryCredentialsMatchThePath(t *testing.T) {
-	const config = `{"auths": {"ghcr.io/team-a": {"username": "a"}, "ghcr.io/team-b": {"username": "b"}, "https://quay.io/v2/": {"username": "quay"},
-		"quay.io/team": {"username": "team"}, "harbor.example.com/only": {"username": "only"}, "https://index.docker.io/v1/": {"username": "docker"}}}`
-	for address, want := range map[string]string{
-		"oci://ghcr.io/team-a/charts":        "a",
-		"oci://ghcr.io/team-b":               "b",
-		"oci://ghcr.io/team-abc/charts":      "",
-		"oci://ghcr.io/other":                "",
-		"oci://quay.io/other":                "quay",
-		"oci://quay.io/team/charts":          "team",
-		"oci://harbor.example.com/elsewhere": "only",
-		"oci://docker.io/library":            "docker",
-		"oci://example.com/ghcr.io/team-a":   "",
-	} {
-		for range 10 { // the order of a map is random
-			auth, err := authOf(address, map[string][]byte{".dockerconfigjson": []byte(config)}, nil)
-			if err != nil || auth.Username != want {
-				t.Fatalf("%s: %q, %v, want %q", address, auth.Username, err, want)
-			}
-		}
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
-	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // umbrella returns a chart in the repository with a dependency on a server.
@@ -72,7 +72,7 @@ func TestOnlyMissingValuesFilesAreIgnored(t *testing.T) {
 		Source:      flux.ChartSource{From: "here", Files: fstest.MapFS{"values.yaml/x": {}}},
 		ValuesFiles: []string{"values.yaml"}, IgnoreMissingValuesFiles: true,
 	}
-	if _, err := withValuesFiles(&helm.Chart{}, directory); err == nil || !strings.Contains(err.Error(), `the values file "values.yaml" cannot be read`) {
+	if _, err := withValuesFiles(&chart.Chart{}, directory); err == nil || !strings.Contains(err.Error(), `the values file "values.yaml" cannot be read`) {
 		t.Errorf("a directory in its place: %v", err)
 	}
 }

@@ -8,25 +8,24 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/render/helm"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // RenderDirectory renders one path with plain files, a kustomization or a chart, and expands no
 // definitions. A chart gets the name release. Secrets are decrypted with the keys in the bootstrap
 // Secrets. Other encrypted objects are an error, because messages may quote them.
-func RenderDirectory(ctx context.Context, snap *source.Snapshot, path, release string, o Options) (*render.Result, error) {
+func RenderDirectory(ctx context.Context, snap *git.Snapshot, path, release string, o Options) (*render.Result, error) {
 	keys, decrypts := withKeysOf(o.BootstrapSecrets), o.Decrypt == nil
 	if decrypts {
 		o.Decrypt = keys
 	}
 	o.Decrypt = onlySecrets{o.Decrypt}
-	charts := NewCharts(o.Helm)
-	charts.fetcher.Inputs = o.Inputs
+	charts := newCharts(Options{Options: o.Options, Sources: o.Sources, KubeVersion: o.KubeVersion}, nil)
 	o.Inflate = newDriver(snap, o, charts).inflate
 	var result *render.Result
 	var err error
-	if dir := cleaned(path); helm.IsChart(snap.FS, dir) {
+	if dir := cleaned(path); chart.IsChart(snap.FS, dir) {
 		result, err = renderChart(ctx, snap, dir, release, o.Options, charts)
 	} else {
 		result, err = render.Render(ctx, snap, []string{path}, o.Options)
@@ -39,7 +38,7 @@ func RenderDirectory(ctx context.Context, snap *source.Snapshot, path, release s
 
 func renderChart(
 	ctx context.Context,
-	snap *source.Snapshot,
+	snap *git.Snapshot,
 	dir, release string,
 	o render.Options,
 	charts *Charts,

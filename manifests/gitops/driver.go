@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // driver expands definitions until nothing changes any more.
@@ -42,7 +42,7 @@ type driver struct {
 	charts *Charts
 }
 
-func newDriver(snap *source.Snapshot, o Options, charts *Charts) *driver {
+func newDriver(snap *git.Snapshot, o Options, charts *Charts) *driver {
 	inner := o.Options
 	inner.Decrypt, inner.DefaultNamespace, inner.PathNamespaces = nil, "", nil
 	d := &driver{
@@ -52,7 +52,7 @@ func newDriver(snap *source.Snapshot, o Options, charts *Charts) *driver {
 	}
 	d.tools = toolset{fluxTool{Expander: &flux.Expander{
 		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(),
-		Charts: o.Charts, Git: o.Git, OCI: o.OCI, Decryption: o.Decryption, KubeVersion: o.Helm.KubeVersion,
+		Charts: o.charts, Sources: o.sources, Decryption: o.Decryption, KubeVersion: o.KubeVersion,
 	}, read: map[manifests.ID]*reads{}}, d.argo, operatorTool{render: inner, read: map[manifests.ID]*reads{}, closed: o.Mode == Lint}}
 	return d
 }
@@ -252,7 +252,7 @@ const mostTimes = 64
 // bounded returns an error if an expansion exceeds its limits. changed names the input that
 // requires another rendering.
 func (d *driver) bounded(id manifests.ID, a *attempt, changed string) error {
-	b := d.options.Bounds
+	b := d.options.bounds
 	switch {
 	case d.times[id] >= mostTimes+2*len(d.attempt) && changed != "":
 		return fmt.Errorf("%s: %s keeps changing its own input: after %d renderings, %s changed again; "+
@@ -260,9 +260,9 @@ func (d *driver) bounded(id manifests.ID, a *attempt, changed string) error {
 	case a.depth > maxDepth:
 		return fmt.Errorf("%s: %s is nested %d levels deep; at most %d are allowed: add a path that is closer to it",
 			a.origin, unitName(id), a.depth, maxDepth)
-	case len(d.attempt) >= b.Units && d.attempt[id] == nil:
-		return fmt.Errorf("%s: %s: more than %d units in all", a.origin, unitName(id), b.Units)
-	case len(d.turns) > 4*b.Units:
+	case len(d.attempt) >= b.units && d.attempt[id] == nil:
+		return fmt.Errorf("%s: %s: more than %d units in all", a.origin, unitName(id), b.units)
+	case len(d.turns) > 4*b.units:
 		return fmt.Errorf("%s: %s keeps changing, because the units that render it give different results", a.origin, unitName(id))
 	}
 	return nil
@@ -271,8 +271,8 @@ func (d *driver) bounded(id manifests.ID, a *attempt, changed string) error {
 // take adds the objects that a definition declares.
 func (d *driver) take(id manifests.ID, a *attempt) error {
 	x := a.declared
-	if d.objects += x.size(); d.objects > d.options.Bounds.Objects {
-		return fmt.Errorf("%s: %s: more than %d objects in all", a.origin, unitName(id), d.options.Bounds.Objects)
+	if d.objects += x.size(); d.objects > d.options.bounds.objects {
+		return fmt.Errorf("%s: %s: more than %d objects in all", a.origin, unitName(id), d.options.bounds.objects)
 	}
 	d.state.place(x.Objects, x.Namespace)
 	for _, o := range x.Objects {

@@ -16,14 +16,14 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // renderReadable is renderEntries, but a partial rendering continues without the remote bases that were not read, so
 // that they do not hide the problems of the rest.
 func (d *driver) renderReadable(
 	ctx context.Context,
-	snap *source.Snapshot,
+	snap *git.Snapshot,
 	paths []string,
 	o render.Options,
 	charts *Charts,
@@ -52,7 +52,7 @@ func (d *driver) renderReadable(
 // variables and ignore rules. If it is not, the expansion starts with what leads to Flux.
 func (d *driver) renderEntries(
 	ctx context.Context,
-	snap *source.Snapshot,
+	snap *git.Snapshot,
 	paths []string,
 	o render.Options,
 	charts *Charts,
@@ -87,7 +87,7 @@ func (d *driver) renderEntries(
 
 // builtByFlux builds a single state path as Flux does, if it has a kustomization with definitions of
 // Flux. The Kustomization that syncs it need not be in the repository. Otherwise it returns failure.
-func builtByFlux(ctx context.Context, snap *source.Snapshot, paths []string, o render.Options, failure error) (*render.Result, error) {
+func builtByFlux(ctx context.Context, snap *git.Snapshot, paths []string, o render.Options, failure error) (*render.Result, error) {
 	if len(paths) != 1 {
 		return nil, failure
 	}
@@ -119,7 +119,7 @@ func syncs(dir string) func(manifests.Object) bool {
 
 // leads returns the objects in the valid files of a directory that Flux may need to build it. Those
 // that flux bootstrap wrote come first, with their patches.
-func leads(ctx context.Context, snap *source.Snapshot, dir string, o render.Options) (found []manifests.Object) {
+func leads(ctx context.Context, snap *git.Snapshot, dir string, o render.Options) (found []manifests.Object) {
 	const mostFiles = 1_000
 	names := []string{path.Join(dir, flux.Bootstrap)}
 	_ = fs.WalkDir(snap.FS, dir, func(name string, _ fs.DirEntry, _ error) error { // the caller has an error already

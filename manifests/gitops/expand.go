@@ -26,6 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
 )
 
@@ -36,19 +37,20 @@ type Options struct {
 	// Mode says what happens to the parts that cannot be expanded or decrypted.
 	Mode Mode
 	// Repository lists the URLs by which manifests refer to the snapshot.
-	Repository flux.Repository
+	Repository source.Repository
 	// BootstrapSecrets are on the cluster before anything else is applied.
 	BootstrapSecrets []BootstrapSecret
-	// Helm configures how charts are fetched and rendered.
-	Helm ChartOptions
-	// Remotes configures how other repositories and artifacts are fetched. If nil, nothing is
-	// fetched, and definitions that need them are skipped or cause an error.
-	Remotes *RemoteOptions
-	// These replace the implementations that the options above configure, and the decryption with
-	// SOPS.
-	Charts     flux.Charts
-	Git        flux.Git
-	OCI        flux.OCI
+	// Sources say where charts, artifacts and other repositories come from. With Offline, definitions that need them are
+	// skipped or cause an error.
+	Sources source.Options
+	// KubeVersion is the Kubernetes version that templates see; "" for the version of the built-in kinds.
+	KubeVersion string
+	// Frozen are releases of an earlier expansion of the same commit. They are not rendered again.
+	Frozen []FrozenRelease
+	// CacheOutput also stores the output of charts in their cache, unless a bootstrap Secret has values. It is for callers
+	// that apply nothing: in a run, a value can also be a password that another chart has generated.
+	CacheOutput bool
+	// Decryption replaces the decryption with SOPS.
 	Decryption flux.Decryption
 	// ArgoCD contains settings of Argo CD that are not in the manifests.
 	ArgoCD ArgoOptions
@@ -69,7 +71,11 @@ type Options struct {
 	Unapplied bool
 	// Screen is for callers that render manifests before their review. Nil fetches every source.
 	Screen *Screen
-	Bounds Bounds
+
+	// Expand sets these, unless a test has.
+	charts  flux.Charts
+	sources flux.Sources
+	bounds  bounds
 }
 
 // Mode says how much of the manifests a caller needs. Only Strict is for callers that apply to a real cluster.
@@ -135,25 +141,10 @@ func WithSecrets(list []BootstrapSecret, ids ...manifests.ID) []BootstrapSecret 
 // maxDepth limits how deep definitions may render other definitions.
 const maxDepth = 10
 
-// Bounds limit an expansion. Zero values mean the defaults.
-type Bounds struct {
-	// Units limits the number of units. Default 2,000.
-	Units int
-	// Objects limits the number of objects. Default 100,000.
-	Objects int
-	// Repositories limits the number of other repositories. Each revision counts. Default 32.
-	Repositories int
-	// Artifacts limits the number of artifacts with manifests. Default 64.
-	Artifacts int
-}
+// bounds limit the numbers of units and objects of an expansion.
+type bounds struct{ units, objects int }
 
-func (b Bounds) withDefaults() Bounds {
-	b.Units = cmp.Or(b.Units, 2_000)
-	b.Objects = cmp.Or(b.Objects, 100_000)
-	b.Repositories = cmp.Or(b.Repositories, 32)
-	b.Artifacts = cmp.Or(b.Artifacts, 64)
-	return b
-}
+var defaultBounds = bounds{units: 2_000, objects: 100_000}
 
 // Result is everything that should be on a cluster.
 type Result struct {
@@ -190,17 +181,15 @@ type Result struct {
 	Elsewhere []string
 	// AllElsewhere is true if there are Applications, and all of them deploy to other clusters.
 	AllElsewhere bool
-	// Frozen are releases that render differently each time. Pass them in ChartOptions to get the
+	// Frozen are releases that render differently each time. Pass them in Options to get the
 	// same result for the same commit. They contain secrets.
 	Frozen []FrozenRelease
-	// Charts are the fetched charts, sorted, with the request and the result. Sources are the same
-	// for other repositories and artifacts.
-	Charts  []ChartPin
-	Sources []SourcePin
+	// Pins are the fetched charts, repositories, artifacts and files, sorted.
+	Pins []source.Pin
 	// Inputs is Options.Inputs.
 	Inputs *inputs.Set
 	// OnlyCached has a sentence for each other repository that only the cache could serve. It is set
-	// only with RemoteOptions.Confirm.
+	// only with Sources.Confirm.
 	OnlyCached []string
 	// Logins are those of Flux and Argo CD that the expansion has not used itself, and that can be tried from here.
 	Logins []Login
@@ -215,9 +204,10 @@ type Result struct {
 	// Serial identifies the expansion in this process. A kept result has the same, so verdicts about it can be kept, too.
 	Serial uint64
 
-	// asked and read are nil if the result cannot be kept.
-	asked *exchanges
-	read  *source.Reads
+	// repeatable is true if asked and read are all that the result depends on.
+	repeatable bool
+	asked      []source.Request
+	read       *git.Reads
 	// templated is true if a chart was rendered.
 	templated bool
 }
@@ -238,9 +228,9 @@ type Skipped struct {
 
 // Expand renders paths of a snapshot and expands the definitions in them. The paths are those of
 // render.Render.
-func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Options) (*Result, error) {
+func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) (*Result, error) {
 	given, snap := o, snap.Recording()
-	o.Bounds, o.Repository = o.Bounds.withDefaults(), o.Repository.With(snap.Origin)
+	o.bounds, o.Repository = cmp.Or(o.bounds, defaultBounds), o.Repository.With(snap.Origin)
 	if o.Mode.skips() { // what a run renders must not depend on the remotes of a directory
 		o.Repository.URLs = slices.Concat(o.Repository.URLs, snap.Aliases)
 	}
@@ -258,15 +248,12 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	}
 	opened := &redact.Texts{}
 	o.Decrypt, o.Decryption = noting{o.Decrypt, opened}, notingFlux{o.Decryption, opened}
-	charts := o.newCharts()
+	screen := newScreening(o, snap.FS, opened)
+	charts := newCharts(o, screen)
 	defer charts.background.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	if o.Charts == nil {
-		o.Charts = charts
-	}
-	charts.screen = newScreening(o, snap.FS, opened)
-	elsewhere := o.connect(charts)
+	o.connect(charts)
 	first := o.Options
 	first.GeneratedNames = true // hooks get a name later; other objects without a name are rejected
 	d := newDriver(snap, o, charts)
@@ -284,69 +271,48 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	if sign, found := d.openShiftSign(); found {
 		return expandForOpenShift(ctx, snap, paths, given, sign)
 	}
-	if elsewhere != nil {
-		d.warn(elsewhere.Warnings()...)
-	}
+	d.warn(charts.resolver.Warnings...)
 	hidden := private(opened, d.given[:len(o.BootstrapSecrets)], d.state.List(index.Secret))
 	if err := d.delegate(ctx); err != nil {
 		return nil, hidden.ScrubError(err)
 	}
 	cluster := clusterKinds{d.state, o.KnownKinds, o.Mode == Lint}
-	result, err := d.result(ctx, rendered, charts.Taken(), cluster)
+	result, err := d.result(ctx, rendered, charts.resolver.Pins(), cluster)
 	if err != nil {
 		return nil, hidden.ScrubError(err)
 	}
 	result.Frozen, result.Confidential = charts.Frozen(), opened
-	result.Screened, result.Inputs, result.Serial = charts.screen.allowed(), o.Inputs, expansions.Add(1)
+	result.Screened, result.Inputs, result.Serial = screen.allowed(), o.Inputs, expansions.Add(1)
 	result.Handovers = d.handovers(result.Objects, charts)
 	result.hide(hidden)
 	d.argo.report(result)
 	noteSecrets(opened, result.Objects, d.given)
-	if elsewhere != nil {
-		result.Sources, result.OnlyCached, result.asked = elsewhere.Taken(), elsewhere.onlyCached, charts.asked
-		result.read, result.templated = readsOf(result, snap), charts.rendered.Load()
-	}
-	result.Logins = loginFinder{cluster, d.argo, &o}.logins(result.Sources)
+	result.OnlyCached, result.asked = charts.resolver.OnlyCached, charts.resolver.Requests
+	result.repeatable = !o.Offline && screen == nil && !charts.resolver.Unrepeatable && !charts.readClock.Load()
+	result.read, result.templated = readsOf(result, snap), charts.rendered.Load()
+	result.Logins = loginFinder{cluster, d.argo, &o}.logins(result.Pins)
 	return result, nil
 }
 
-func (o *Options) newCharts() *Charts {
-	charts := NewCharts(o.Helm)
-	charts.partial, charts.known, charts.values, charts.fetcher.Inputs = o.Mode.skips(), o.KnownKinds, o.PathValues, o.Inputs
-	hasSecrets := slices.ContainsFunc(o.BootstrapSecrets, func(s BootstrapSecret) bool { return len(s.Data) > 0 })
-	if o.Helm.CacheOutput && !hasSecrets {
-		charts.engine.CacheDir = o.Helm.CacheDir
+// connect sets how charts, other repositories and artifacts are read.
+func (o *Options) connect(charts *Charts) {
+	if o.charts == nil {
+		o.charts = charts
 	}
-	if o.Screen == nil && o.Charts == nil && o.Git == nil && o.OCI == nil { // otherwise Reuse could not repeat the requests
-		charts.asked = &exchanges{}
+	if o.Offline {
+		return
 	}
-	return charts
-}
-
-// connect sets how other repositories and artifacts are fetched. It returns nil if they are not.
-func (o *Options) connect(charts *Charts) *remotes {
-	var elsewhere *remotes
-	o.Offline = o.Helm.Offline
-	if o.Remotes != nil && !o.Helm.Offline {
-		elsewhere = newRemotes(*o.Remotes, *o)
-		elsewhere.screen, elsewhere.asked, o.Downloaded = charts.screen, charts.asked, elsewhere.downloaded
-		if o.Git == nil {
-			o.Git = elsewhere
+	if o.sources == nil {
+		o.sources = inTurn{charts.resolver}
+	}
+	o.Downloaded = charts.resolver.Downloaded
+	o.Clone = func(ctx context.Context, repository, revision string) (fs.FS, error) {
+		snap, err := o.sources.Git(ctx, source.GitRequest{URL: repository, Revision: revision})
+		if err != nil {
+			return nil, err
 		}
-		if o.OCI == nil {
-			o.OCI = elsewhere
-		}
+		return snap.FS, nil
 	}
-	if o.Git != nil {
-		o.Clone = func(ctx context.Context, repository, revision string) (fs.FS, error) {
-			snap, err := o.Git.Fetch(ctx, flux.GitRequest{URL: repository, Revision: revision})
-			if err != nil {
-				return nil, err
-			}
-			return snap.FS, nil
-		}
-	}
-	return elsewhere
 }
 
 // withSOPS implements the decryption of Flux.

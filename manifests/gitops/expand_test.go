@@ -10,7 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/casetest"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 func TestPlainRepositoriesAreJustRendered(t *testing.T) {
@@ -110,8 +110,8 @@ func TestDefinitionsThatAreSkipped(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			repo := files{"s/k.yaml": c.text, "apps/a.yaml": cm("a")}
-			refused(t, repo, Options{Helm: ChartOptions{Offline: true}}, "s", c.want, "the manifests do not install Flux")
-			r := expanded(t, repo.with(files{"s/flux.yaml": installFlux()}), Options{Helm: ChartOptions{Offline: true}}, "s")
+			refused(t, repo, Options{Options: render.Options{Offline: true}}, "s", c.want, "the manifests do not install Flux")
+			r := expanded(t, repo.with(files{"s/flux.yaml": installFlux()}), Options{Options: render.Options{Offline: true}}, "s")
 			if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.want) || r.Skipped[0].OnPurpose {
 				t.Errorf("skipped %+v", r.Skipped)
 			}
@@ -218,7 +218,7 @@ func TestLimitsAndCycles(t *testing.T) {
 	for i := range 4 {
 		many["s/k.yaml"] += kustomization("k"+string(rune('a'+i)), "a")
 	}
-	refused(t, many, Options{Bounds: Bounds{Units: 3}}, "s", "more than 3 units")
+	refused(t, many, Options{bounds: bounds{3, 1000}}, "s", "more than 3 units")
 
 	explosion := files{"s/k.yaml": ""}
 	for i := range 5 {
@@ -229,7 +229,7 @@ func TestLimitsAndCycles(t *testing.T) {
 		all.WriteString("---\n" + cm("c"+strings.Repeat("x", i%200)+string(rune('a'+i/200))))
 	}
 	explosion["a/a.yaml"] = all.String()
-	refused(t, explosion, Options{Bounds: Bounds{Objects: 1000}}, "s", "more than 1000 objects in all")
+	refused(t, explosion, Options{bounds: bounds{1000, 1000}}, "s", "more than 1000 objects in all")
 
 	refused(t, files{"s/k.yaml": kustomization("k", "../../etc")}, Options{}, "s", "s/k.yaml:2: Kustomization flux-system/k", `path "etc"`)
 	refused(t, files{"s/k.yaml": kustomization("k", "./gone")}, Options{}, "s", "s/k.yaml:2: Kustomization flux-system/k: spec.path is wrong", `"gone" does not exist in this repository`)
@@ -247,14 +247,14 @@ func TestFleet(t *testing.T) {
 // expandFleet checks a repository with artifacts and charts for two clusters. issuer is the file of its
 // ClusterIssuer, and podinfo the address of that chart's repository.
 func expandFleet(t *testing.T, dir, issuer, podinfo string) {
-	snap, err := source.Directory(dir)
+	snap, err := git.Directory(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for cluster, version := range map[string]string{"staging": ">=1.0.0-alpha", "production": ">=1.0.0"} {
 		t.Run(cluster, func(t *testing.T) {
 			fake := &charts{}
-			r, err := Expand(context.Background(), snap, []string{"clusters/" + cluster}, Options{Charts: fake})
+			r, err := Expand(context.Background(), snap, []string{"clusters/" + cluster}, Options{charts: fake})
 			if err != nil {
 				t.Fatal(err)
 			}

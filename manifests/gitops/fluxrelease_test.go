@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 // rendersText checks that the printed form of an object contains the text.
@@ -64,11 +65,11 @@ func TestTheDigestIsPartOfTheVersionOfAChartRef(t *testing.T) {
 	server.Add(webChart("1.0.0"))
 	repo := files{"s/all.yaml": helmRelease("web", "chartRef: {kind: OCIRepository, name: o}") +
 		fluxObject("source.toolkit.fluxcd.io/v1", "OCIRepository", "o", "url: oci://registry.example.com/team/web", "ref: {tag: 1.0.0}")}
-	o := Options{Helm: ChartOptions{CacheDir: t.TempDir(), Mirrors: []Mirror{{From: "oci://registry.example.com/team", To: server.OCI()}}}}
+	o := Options{Sources: source.Options{ChartCacheDir: t.TempDir(), Mirrors: source.Mirrors{{From: "oci://registry.example.com/team", To: server.OCI()}}}}
 	for range 2 { // the second time from the cache
 		r := expanded(t, repo, o, "s")
 		rendersText(t, r, "1.0.0+"+strings.TrimPrefix(server.ManifestDigest("web", "1.0.0"), "sha256:")[:12])
-		o.Helm.Pins = r.Charts
+		o.Sources.Pins = r.Pins
 	}
 }
 
@@ -115,7 +116,7 @@ func TestWhichOfTwoCRDsWins(t *testing.T) {
 func TestAnInlineOCIRepository(t *testing.T) {
 	server := charttest.New(t)
 	server.Add(webChart("1.0.0"))
-	o := Options{Helm: ChartOptions{CacheDir: t.TempDir(), Mirrors: []Mirror{{From: "oci://registry.example.com/team", To: server.OCI()}}}}
+	o := Options{Sources: source.Options{ChartCacheDir: t.TempDir(), Mirrors: source.Mirrors{{From: "oci://registry.example.com/team", To: server.OCI()}}}}
 	inline := func(more string) files {
 		return files{"s/all.yaml": helmRelease("web", "chart: {kind: OCIRepository, spec: {url: 'oci://registry.example.com/team/web', "+more+"}}")}
 	}

@@ -29,7 +29,7 @@ func TestChartsOfAStatePathAreInflated(t *testing.T) {
 	o := Options{Options: render.Options{PathNamespaces: map[string]string{"overlay": "shop"}}}
 	object(t, expanded(t, inflated(), o, "overlay"), "ConfigMap shop/p-rel-cm")
 	far := files{"s/kustomization.yaml": "resources: [a.yaml]\nhelmCharts: [{name: web, repo: https://charts.example.com, version: 1.0.0, releaseName: w}]\n", "s/a.yaml": cm("a")}
-	offline := Options{Mode: Partial, Helm: ChartOptions{Offline: true}}
+	offline := Options{Mode: Partial, Options: render.Options{Offline: true}}
 	r := expanded(t, far, offline, "s")
 	object(t, r, "ConfigMap x/a")
 	warned(t, r, "a chart of helmCharts is skipped: it needs chart web 1.0.0 of https://charts.example.com")
@@ -77,7 +77,7 @@ func TestFilesThatArgoCDPluginsDecrypt(t *testing.T) {
 // kustomization names them.
 func TestRemoteBasesAreOtherRepositories(t *testing.T) {
 	other := files{"deploy/kustomization.yaml": "resources: [x.yaml]\n", "deploy/x.yaml": cm("x")}.snapshot()
-	o := Options{Git: elsewhere{"https://github.com/org/repo v1": other}, Options: render.Options{AllowRemoteBases: true}}
+	o := Options{sources: elsewhere{"https://github.com/org/repo v1": other}, Options: render.Options{AllowRemoteBases: true}}
 	remote := "resources:\n- github.com/org/repo/deploy?ref=v1\n"
 	object(t, expanded(t, files{"s/kustomization.yaml": remote}, o, "s"), "ConfigMap x/x")
 	object(t, expanded(t, files{"s/k.yaml": kustomization("apps", "apps"), "apps/kustomization.yaml": remote}, o, "s"), "ConfigMap x/x")
@@ -116,7 +116,7 @@ func TestDefinitionsWithoutTheirToolAreFaults(t *testing.T) {
 	if r := expanded(t, repo, look, "s"); len(r.Faults) != 1 || ruleOf(r.Faults[0]) != manifests.MissingDefinition || len(r.Skipped) != 0 {
 		t.Errorf("faults %v, skipped %v", r.Faults, r.Skipped)
 	}
-	look.Helm.Offline = true
+	look.Offline = true
 	if r := expanded(t, repo, look, "s"); len(r.Faults) != 0 || len(r.Skipped) != 1 {
 		t.Errorf("offline: faults %v, skipped %v", r.Faults, r.Skipped)
 	}

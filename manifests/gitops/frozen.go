@@ -35,7 +35,7 @@ func (c *Charts) renderOnce(ctx context.Context, req helm.Request) (*helm.Result
 	key := releaseKey{req.Unit, req.Namespace, req.ReleaseName, req.Chart.String()}
 	given, isFrozen := c.given[key]
 	if !req.OnlyAPIVersions {
-		req.APIVersions = req.Chart.WithKnown(req.APIVersions, c.known)
+		req.APIVersions = helm.WithKnown(req.Chart, req.APIVersions, c.options.KnownKinds)
 	}
 	if stageOf(ctx) != complete {
 		if stageOf(ctx) == startsTemplates && !isFrozen {
@@ -54,10 +54,10 @@ func (c *Charts) renderOnce(ctx context.Context, req helm.Request) (*helm.Result
 		asked = result.Asked
 	}
 	c.addCondition(func(crds []manifests.Object) bool {
-		return req.OnlyAPIVersions || asked.Holds(req.Chart.WithKnown(helm.APIVersionsOf(crds), c.known))
+		return req.OnlyAPIVersions || asked.Holds(helm.WithKnown(req.Chart, helm.APIVersionsOf(crds), c.options.KnownKinds))
 	})
 	if err == nil && result.ReadsClock {
-		c.asked.note(unrepeatable{}, nil, func() any { return nil })
+		c.readClock.Store(true)
 	}
 	if err != nil || len(result.NonDeterministic) == 0 {
 		c.drop(key) // an earlier round may have generated a value that the chart has now found

@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // Helm implements argocd.Renderer.
@@ -71,36 +72,36 @@ func (r *argoRenderer) template(ctx context.Context, q helm.Request) (*render.Re
 }
 
 // chart reads a chart from the Git repository or from a chart repository.
-func (r *argoRenderer) chart(ctx context.Context, q argocd.HelmRequest) (*helm.Chart, error) {
+func (r *argoRenderer) chart(ctx context.Context, q argocd.HelmRequest) (*chart.Chart, error) {
 	if q.Chart == "" {
 		return r.charts.fromTree(ctx, q.Tree.FS, q.Path, r.dependencyAuth)
 	}
-	ref := helm.Ref{Repository: q.RepoURL, Name: q.Chart, Version: q.Version, Auth: r.chartAuth(q.RepoURL), PassCredentials: q.PassCredentials}
+	ref := chart.Ref{Repository: q.RepoURL, Name: q.Chart, Version: q.Version, Auth: r.chartAuth(q.RepoURL), PassCredentials: q.PassCredentials}
 	if !strings.Contains(ref.Repository, "://") {
 		ref.Repository = "oci://" + ref.Repository
 	}
-	return chartOf(r.charts.fetch(ctx, ref))
+	return r.charts.fetch(ctx, ref)
 }
 
 // chartAuth returns the credentials for a chart repository from the Secrets of Argo CD.
-func (r *argoRenderer) chartAuth(repository string) helm.Auth {
+func (r *argoRenderer) chartAuth(repository string) chart.Auth {
 	data := r.credentialFor(repository)
 	if bare, oci := strings.CutPrefix(repository, "oci://"); oci && data == nil {
 		data = r.credentialFor(bare) // Argo CD writes registries without oci://
 	}
-	return helm.Auth{
+	return chart.Auth{
 		Username: data["username"], Password: data["password"], BearerToken: data["bearerToken"],
 		ClientCert: []byte(data["tlsClientCertData"]), ClientKey: []byte(data["tlsClientCertKey"]),
 	}
 }
 
 // dependencyAuth returns the credentials for the dependencies of a chart.
-func (r *argoRenderer) dependencyAuth(repository string) (helm.Auth, bool, error) {
+func (r *argoRenderer) dependencyAuth(repository string) (chart.Auth, bool, error) {
 	return r.chartAuth(repository), false, nil
 }
 
 // chartFiles reads values that are files of the chart.
-func chartFiles(c *helm.Chart, v argocd.HelmValues) (all []argocd.HelmValues, _ error) {
+func chartFiles(c *chart.Chart, v argocd.HelmValues) (all []argocd.HelmValues, _ error) {
 	if v.ChartFile == "" {
 		return []argocd.HelmValues{v}, nil
 	}
@@ -125,7 +126,7 @@ func chartFiles(c *helm.Chart, v argocd.HelmValues) (all []argocd.HelmValues, _ 
 
 // valueFiles returns the files in the order of the definition. A file counts once: where it is first
 // named, else where a glob first matches it.
-func (r *argoRenderer) valueFiles(c *helm.Chart, q argocd.HelmRequest) (out []helm.ValuesFile, err error) {
+func (r *argoRenderer) valueFiles(c *chart.Chart, q argocd.HelmRequest) (out []helm.ValuesFile, err error) {
 	var all []argocd.HelmValues
 	place := map[[2]string]int{}
 	for _, given := range q.Values {
@@ -156,7 +157,7 @@ func (r *argoRenderer) valueFiles(c *helm.Chart, q argocd.HelmRequest) (out []he
 }
 
 // helmValues returns the value files and the parameters.
-func (r *argoRenderer) helmValues(c *helm.Chart, q argocd.HelmRequest) (out helm.Values, err error) {
+func (r *argoRenderer) helmValues(c *chart.Chart, q argocd.HelmRequest) (out helm.Values, err error) {
 	if out.Files, err = r.valueFiles(c, q); err != nil {
 		return out, err
 	}

@@ -16,9 +16,9 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // inflate renders a chart from helmCharts of a kustomization, like the helm command that kustomize
@@ -31,7 +31,7 @@ func (r *argoRenderer) inflate(
 	case h.Name == "":
 		return nil, nil, errors.New("an entry has no name")
 	case strings.Contains(release, "{{"):
-		return nil, nil, &flux.SkippedError{
+		return nil, nil, &manifests.SkippedError{
 			Err: fmt.Errorf("chart %s has a template as nameTemplate, so its objects may get new names each time", shortened(h.Name)),
 		}
 	}
@@ -62,7 +62,7 @@ func (r *argoRenderer) inflate(
 func (d *driver) inflate(ctx context.Context, c render.HelmChart) ([]manifests.Object, []manifests.Problem, error) {
 	d.argo.renderer.begin(c.Dir)
 	objects, warnings, err := d.argo.renderer.inflate(ctx, argocd.KustomizeRequest{}, c)
-	if skipped := (*flux.SkippedError)(nil); errors.As(err, &skipped) && d.options.Mode.skips() {
+	if skipped := (*manifests.SkippedError)(nil); errors.As(err, &skipped) && d.options.Mode.skips() {
 		unread := manifests.Problemf(manifests.NotChecked, manifests.Origin{File: c.Dir}, "a chart of helmCharts is skipped: %v", err)
 		return nil, []manifests.Problem{unread}, nil
 	}
@@ -71,7 +71,7 @@ func (d *driver) inflate(ctx context.Context, c render.HelmChart) ([]manifests.O
 
 // chartOfEntry reads the chart from the Git repository if it is there, else from its chart
 // repository.
-func (r *argoRenderer) chartOfEntry(ctx context.Context, h render.HelmChart) (*helm.Chart, error) {
+func (r *argoRenderer) chartOfEntry(ctx context.Context, h render.HelmChart) (*chart.Chart, error) {
 	dir := path.Join(h.Home, h.Name)
 	if h.Version != "" && h.Repo != "" {
 		dir = path.Join(h.Home, h.Name+"-"+h.Version, h.Name)
@@ -89,16 +89,16 @@ func (r *argoRenderer) chartOfEntry(ctx context.Context, h render.HelmChart) (*h
 	if version == "" && h.Devel {
 		version = ">0.0.0-0"
 	}
-	found, err := chartOf(r.charts.fetch(ctx, helm.Ref{Repository: h.Repo, Name: h.Name, Version: version, Auth: r.chartAuth(h.Repo)}))
-	if skipped := (*flux.SkippedError)(nil); errors.As(err, &skipped) {
-		return nil, &flux.SkippedError{Err: fmt.Errorf("it %w", skipped.Err)}
+	found, err := r.charts.fetch(ctx, chart.Ref{Repository: h.Repo, Name: h.Name, Version: version, Auth: r.chartAuth(h.Repo)})
+	if skipped := (*manifests.SkippedError)(nil); errors.As(err, &skipped) {
+		return nil, &manifests.SkippedError{Err: fmt.Errorf("it %w", skipped.Err)}
 	}
 	return found, err
 }
 
 // inflatedValues returns the values that kustomize passes to helm, which override those of the
 // chart.
-func (r *argoRenderer) inflatedValues(c *helm.Chart, h render.HelmChart) (map[string]any, error) {
+func (r *argoRenderer) inflatedValues(c *chart.Chart, h render.HelmChart) (map[string]any, error) {
 	text, _ := c.ReadFile("values.yaml") // a chart may have none
 	var err error
 	if h.ValuesFile != "" {

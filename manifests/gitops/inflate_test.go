@@ -6,6 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 func helmEnabled() string {
@@ -58,12 +59,12 @@ func TestInflatedChartsComeFromRepositories(t *testing.T) {
 	server.Add(webChart("1.0.0"))
 	repo := inflated()
 	repo["base/kustomization.yaml"] = "namespace: web\nhelmCharts: [{name: web, repo: https://charts.example.com, version: 1.0.0, releaseName: w}]\n"
-	o := Options{Helm: ChartOptions{Mirrors: []Mirror{{From: "https://charts.example.com", To: server.Repository()}}}}
+	o := Options{Sources: source.Options{Mirrors: source.Mirrors{{From: "https://charts.example.com", To: server.Repository()}}}}
 	r := expanded(t, repo, o, "s")
-	if len(r.Charts) != 1 || r.Charts[0].Name != "web" || r.Charts[0].Version != "1.0.0" {
-		t.Errorf("charts %+v", r.Charts)
+	if len(r.Pins) != 1 || r.Pins[0].Chart != "web" || r.Pins[0].Version != "1.0.0" {
+		t.Errorf("charts %+v", r.Pins)
 	}
-	o.Helm.Offline = true
+	o.Offline = true
 	if r = expanded(t, repo, o, "s"); len(r.Skipped) != 1 || r.Skipped[0].Obstacle != manifests.Offline || !strings.Contains(r.Skipped[0].Reason, "base/kustomization.yaml:2: helmCharts cannot be rendered: it needs chart web 1.0.0 of https://charts.example.com, which is not fetched offline") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}

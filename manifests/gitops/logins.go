@@ -2,7 +2,6 @@ package gitops
 
 import (
 	"cmp"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -11,10 +10,11 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // Login is how Flux or Argo CD will read a Git repository on the new cluster. It contains credentials.
@@ -24,11 +24,11 @@ type Login struct {
 	// Secret has the credentials. It is zero if there are none.
 	Secret manifests.ID
 	URL    string
-	Auth   source.Auth
+	Auth   git.Auth
 }
 
 // OnHostOf reports whether the repository is on the same host as another one.
-func (l Login) OnHostOf(address string) bool { return hostOf(l.URL) == hostOf(address) }
+func (l Login) OnHostOf(address string) bool { return source.HostOf(l.URL) == source.HostOf(address) }
 
 // mostLogins limits the requests of one check.
 const mostLogins = 16
@@ -47,8 +47,8 @@ type loginFinder struct {
 }
 
 // logins returns Result.Logins, those on the host of the rendered repository first.
-func (f loginFinder) logins(fetched []SourcePin) []Login {
-	if f.options.Screen != nil || f.options.Helm.Offline {
+func (f loginFinder) logins(fetched []source.Pin) []Login {
+	if f.options.Screen != nil || f.options.Offline {
 		return nil
 	}
 	own := append([]string{f.argo.snapshot.URL}, f.options.Repository.URLs...)
@@ -70,25 +70,16 @@ func (f loginFinder) logins(fetched []SourcePin) []Login {
 }
 
 // worthTrying reports whether a request from this machine tells something that the rendering has not.
-func (f loginFinder) worthTrying(l Login, fetched []SourcePin) bool {
-	if !reachableFromOutside(hostOf(l.URL)) {
+func (f loginFinder) worthTrying(l Login, fetched []source.Pin) bool {
+	if !reachableFromOutside(source.HostOf(l.URL)) {
 		return false
 	}
 	if f.argo.renderer.repository().Has(l.URL) { // it was read with the credentials of the plan
 		return true
 	}
-	read := slices.ContainsFunc(fetched, func(p SourcePin) bool { return p.URL == flux.Redacted(l.URL) })
-	mirror, _ := bestMirror(f.options.Helm.Mirrors, asURL(l.URL))
+	read := slices.ContainsFunc(fetched, func(p source.Pin) bool { return p.URL == redact.URL(l.URL) })
+	mirror, _ := f.options.Sources.Mirrors.Find(source.AsURL(l.URL))
 	return !read && mirror == nil
-}
-
-// hostOf returns the host of a repository on another machine; empty for any other address.
-func hostOf(address string) string {
-	u, err := url.Parse(asURL(address))
-	if err != nil || !remoteAddress.MatchString(u.String()) {
-		return ""
-	}
-	return strings.TrimSuffix(strings.ToLower(u.Hostname()), ".")
 }
 
 // reachableFromOutside is false for the name of a Service. Here it could lead to another server, which must not get
@@ -115,7 +106,7 @@ func (f loginFinder) fluxLogins() (all []Login) {
 			for key, value := range secret.SecretData() {
 				data[key] = []byte(value)
 			}
-			l.Auth = source.AuthFrom(data)
+			l.Auth = git.AuthFrom(data)
 		}
 		all = append(all, l)
 	}
@@ -151,7 +142,7 @@ func (t *argoTool) login(def manifests.Object, address string) (Login, bool) {
 		}
 	}
 	c := bestCredential(append(ofProject, global...), address)
-	auth := source.AuthFrom(t.renderer.trust.gitCredentials(address, c.data))
+	auth := git.AuthFrom(t.renderer.trust.gitCredentials(address, c.data))
 	return Login{Reader: def.ID(), Secret: c.secret, URL: address, Auth: auth}, true
 }
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 func loginsOf(r *Result) (all []string) {
@@ -42,9 +42,9 @@ func TestLoginsOfFlux(t *testing.T) {
 		gitRepository("made-later", "https://git.example.com/d", "secretRef: {name: external}")
 	key := map[string][]byte{"identity": []byte("given")}
 	o := Options{
-		Repository:       flux.Repository{URLs: []string{"https://git.example.com/fleet"}},
+		Repository:       source.Repository{URLs: []string{"https://git.example.com/fleet"}},
 		BootstrapSecrets: []BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "key", Data: key}},
-		Helm:             ChartOptions{Mirrors: []Mirror{{From: "https://mirrored.example.com", To: "https://mirror.example.com"}}},
+		Sources:          source.Options{Mirrors: source.Mirrors{{From: "https://mirrored.example.com", To: "https://mirror.example.com"}}},
 	}
 	same(t, "logins", loginsOf(expanded(t, files{"state/all.yaml": sources + installFlux()}, o, "state")),
 		"flux-system "+own+" key given", "no-secret https://git.example.com/lib", "a-other https://other.example.com/lib token in-git")
@@ -68,7 +68,7 @@ func TestLoginsOfArgoCD(t *testing.T) {
 	} {
 		app := argoObject("Application", "shop", "", toShop, "source: {repoURL: '"+url+"', path: shop}")
 		repo := files{"state/all.yaml": installArgo() + app + test.secrets, "shop/cm.yaml": plainCM("shop")}
-		r := expanded(t, repo, Options{Repository: flux.Repository{URLs: []string{url}}}, "state")
+		r := expanded(t, repo, Options{Repository: source.Repository{URLs: []string{url}}}, "state")
 		if got := strings.Join(loginsOf(r), "; "); got != test.want {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
 		}

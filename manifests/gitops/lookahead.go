@@ -9,6 +9,9 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // The driver expands one definition after the other, so that the result does not depend on timing. To use all cores,
@@ -28,8 +31,6 @@ const (
 	// downloadsAhead and templatesAhead are the numbers of definitions for which work is started.
 	downloadsAhead = 16
 	templatesAhead = 6
-	// parallelDownloads limits the downloads of one expansion at a time.
-	parallelDownloads = 4
 )
 
 // errStarted ends an expansion in advance.
@@ -65,6 +66,37 @@ func (d *driver) advance(ctx context.Context, ids []manifests.ID, to stage) {
 		}
 		d.stages[id] = to
 	}
+}
+
+// resolve fetches a chart as far as the stage says.
+func (c *Charts) resolve(ctx context.Context, ref chart.Ref) (*chart.Chart, source.Pin, error) {
+	switch stageOf(ctx) {
+	case startsDownload:
+		c.inBackground(func() { _, _, _ = c.resolver.Prefetch(ctx, ref) })
+		return nil, source.Pin{}, errStarted
+	case startsTemplates:
+		return c.resolver.Prefetch(ctx, ref)
+	}
+	return c.resolver.Chart(ctx, ref)
+}
+
+// inTurn fetches no repository and no artifact in advance. The driver would wait for it.
+type inTurn struct{ resolver *source.Resolver }
+
+// Git implements flux.Sources.
+func (t inTurn) Git(ctx context.Context, q source.GitRequest) (*git.Snapshot, error) {
+	if stageOf(ctx) != complete {
+		return nil, errStarted
+	}
+	return t.resolver.Git(ctx, q)
+}
+
+// Layer implements flux.Sources.
+func (t inTurn) Layer(ctx context.Context, q source.OCIReference) (*source.OCIArtifact, error) {
+	if stageOf(ctx) != complete {
+		return nil, errStarted
+	}
+	return t.resolver.Layer(ctx, q)
 }
 
 // inBackground runs work that the real expansion may wait for. A panic is repeated there, where callers recover from it.

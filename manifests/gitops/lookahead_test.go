@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
 )
 
@@ -65,10 +66,10 @@ func TestChartsAreDownloadedTogetherAndOnce(t *testing.T) {
 				httputil.NewSingleHostReverseProxy(target).ServeHTTP(w, r)
 			}))
 			defer barrier.Close()
-			o.Helm.Mirrors = []Mirror{{From: repositoryURL, To: barrier.URL + "/charts"}}
+			o.Sources.Mirrors = source.Mirrors{{From: repositoryURL, To: barrier.URL + "/charts"}}
 			r := expanded(t, installing("a", "b", "c"), o, "s")
-			if len(r.Charts) != 3 || downloads.Load() != 3 {
-				t.Errorf("%d downloads gave %+v", downloads.Load(), r.Charts)
+			if len(r.Pins) != 3 || downloads.Load() != 3 {
+				t.Errorf("%d downloads gave %+v", downloads.Load(), r.Pins)
 			}
 		})
 	}
@@ -115,8 +116,8 @@ func TestChartThatWasOnlyDownloadedInAdvance(t *testing.T) {
 	}
 	o.Inputs = nil
 	r := expanded(t, repository, o, "s")
-	if len(r.Charts) != 2 || r.Charts[1].Name != "new" {
-		t.Errorf("the pins are %+v", r.Charts)
+	if len(r.Pins) != 2 || r.Pins[1].Chart != "new" {
+		t.Errorf("the pins are %+v", r.Pins)
 	}
 }
 
@@ -127,9 +128,9 @@ func TestOutputIsStoredOnlyWithoutSecrets(t *testing.T) {
 		secrets       []BootstrapSecret
 	}{"for a command": {true, true, nil}, "with a Secret": {true, false, secret}, "for a run": {false, false, nil}} {
 		_, o := serveTemplates(t, map[string]string{"a": cm("a")})
-		o.Helm.CacheDir, o.Helm.CacheOutput, o.BootstrapSecrets = t.TempDir(), c.asked, c.secrets
+		o.Sources.ChartCacheDir, o.CacheOutput, o.BootstrapSecrets = t.TempDir(), c.asked, c.secrets
 		expanded(t, installers["Flux"]("a"), o, "s")
-		files, _ := filepath.Glob(filepath.Join(o.Helm.CacheDir, "*"))
+		files, _ := filepath.Glob(filepath.Join(o.Sources.ChartCacheDir, "*"))
 		if stored := len(files) > 1; stored != c.stored { // one is the archive
 			t.Errorf("%s: the cache has %v", name, files)
 		}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -23,12 +23,12 @@ const canary = "canary-5up3r"
 // files is a repository: content by file name.
 type files map[string]string
 
-func (f files) snapshot() *source.Snapshot {
+func (f files) snapshot() *git.Snapshot {
 	m := fstest.MapFS{}
 	for name, content := range f {
 		m[name] = &fstest.MapFile{Data: []byte(content), Mode: 0o644}
 	}
-	return &source.Snapshot{FS: m, URL: "https://git.example.com/platform/fleet.git", Ref: "refs/heads/main", Commit: strings.Repeat("c", 40)}
+	return &git.Snapshot{FS: m, URL: "https://git.example.com/platform/fleet.git", Ref: "refs/heads/main", Commit: strings.Repeat("c", 40)}
 }
 
 func (f files) with(more files) files {

@@ -9,7 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // subscribe records the kinds of Argo CD if an object makes OLM install it.
@@ -32,7 +32,7 @@ func (d *driver) openShiftSign() (manifests.ID, bool) {
 }
 
 // expandForOpenShift starts again, because the kinds of the cluster can change what charts render.
-func expandForOpenShift(ctx context.Context, snap *source.Snapshot, paths []string, o Options, sign manifests.ID) (*Result, error) {
+func expandForOpenShift(ctx context.Context, snap *git.Snapshot, paths []string, o Options, sign manifests.ID) (*Result, error) {
 	o.KnownKinds = openshift.With(o.KnownKinds)
 	result, err := Expand(ctx, snap, paths, o)
 	if err != nil {

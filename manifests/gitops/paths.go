@@ -13,24 +13,25 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // renderPaths renders the state paths. A directory with a Chart.yaml is installed as a release with
 // the name of the directory. Package render reads everything else. Charts come last, so that they
 // see the kinds that the other paths define. If there are charts, the result has no digest yet.
-func renderPaths(ctx context.Context, snap *source.Snapshot, paths []string, o render.Options, charts *Charts) (*render.Result, error) {
+func renderPaths(ctx context.Context, snap *git.Snapshot, paths []string, o render.Options, charts *Charts) (*render.Result, error) {
 	var releases, rest []string
 	for _, p := range paths {
-		if helm.IsChart(snap.FS, cleaned(p)) {
+		if chart.IsChart(snap.FS, cleaned(p)) {
 			releases = append(releases, p)
-		} else if len(charts.values[p]) > 0 {
+		} else if len(charts.options.PathValues[p]) > 0 {
 			return nil, fmt.Errorf("path %q has values files, but is not a chart: remove them, or use the directory with Chart.yaml", p)
 		} else {
 			rest = append(rest, p)
 		}
 	}
-	if len(paths) == 0 && helm.IsChart(snap.FS, ".") {
+	if len(paths) == 0 && chart.IsChart(snap.FS, ".") {
 		releases = []string{"."}
 	}
 	all := &render.Result{}
@@ -43,7 +44,7 @@ func renderPaths(ctx context.Context, snap *source.Snapshot, paths []string, o r
 	for _, p := range releases {
 		dir := cleaned(p)
 		err := release(ctx, snap, p, cmp.Or(o.PathNamespaces[p], o.DefaultNamespace, "default"), charts, all)
-		if _, skipped := errors.AsType[*flux.SkippedError](err); skipped && charts.partial {
+		if _, skipped := errors.AsType[*manifests.SkippedError](err); skipped && charts.options.Mode.skips() {
 			at := manifests.Origin{File: dir}
 			all.Warnings = append(all.Warnings, manifests.Problemf(manifests.NotChecked, at, "%s", strings.TrimPrefix(err.Error(), dir+": ")))
 		} else if err != nil {
@@ -77,11 +78,11 @@ func dropSharedReleases(ofPaths map[string]Handover) (warnings []string) {
 }
 
 // release adds the objects of a chart in the repository. The release has the name of the directory.
-func release(ctx context.Context, snap *source.Snapshot, statePath, namespace string, charts *Charts, all *render.Result) error {
+func release(ctx context.Context, snap *git.Snapshot, statePath, namespace string, charts *Charts, all *render.Result) error {
 	dir := cleaned(statePath)
 	request := directoryRequest(snap, dir, path.Base(dir), namespace)
 	request.APIVersions, request.ReleaseMetadata = helm.APIVersionsOf(all.Objects), true
-	for _, name := range charts.values[statePath] {
+	for _, name := range charts.options.PathValues[statePath] {
 		text, err := valuesFile(nil, request.Source, name)
 		var values map[string]any
 		if err == nil {
@@ -93,7 +94,7 @@ func release(ctx context.Context, snap *source.Snapshot, statePath, namespace st
 		request.Values = helm.MergeValues(request.Values, values)
 	}
 	if dir == "." {
-		found, err := charts.find(ctx, request.Source)
+		found, _, err := charts.find(ctx, request.Source)
 		if err != nil {
 			return err
 		}
@@ -122,7 +123,7 @@ func release(ctx context.Context, snap *source.Snapshot, statePath, namespace st
 func cleaned(p string) string { return path.Clean("./" + strings.TrimLeft(p, "/")) }
 
 // directoryRequest asks for the chart in a directory of the snapshot.
-func directoryRequest(snap *source.Snapshot, dir, release, namespace string) flux.ChartRequest {
+func directoryRequest(snap *git.Snapshot, dir, release, namespace string) flux.ChartRequest {
 	return flux.ChartRequest{
 		Request: helm.Request{Unit: dir, ReleaseName: release, Namespace: namespace, IncludeCRDs: true},
 		Source:  flux.ChartSource{From: dir, Files: snap.FS, Path: dir},

@@ -42,7 +42,7 @@ func TestAReleaseIsRenderedAgainWhenItsValuesOrSourceChange(t *testing.T) {
 			fluxObject("source.toolkit.fluxcd.io/v1", "HelmRepository", "r", "url: https://old.example.com"),
 	}
 	made := &charts{}
-	r := expanded(t, repo, Options{Charts: made}, "s")
+	r := expanded(t, repo, Options{charts: made}, "s")
 	o := object(t, r, "ConfigMap flux-system/web")
 	if got := o.Object["data"].(map[string]any)["values"]; got != "map[a:new]" {
 		t.Errorf("values %v", got)

@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // signer is an allowed signer who has signed nothing.
@@ -47,7 +48,7 @@ func access(server *gittest.Server, more map[string]string) Options {
 	for key, value := range more {
 		data[key] = []byte(value)
 	}
-	return Options{Remotes: &RemoteOptions{}, BootstrapSecrets: []BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "lib", Data: data}}}
+	return Options{BootstrapSecrets: []BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "lib", Data: data}}}
 }
 
 // infoRequests counts the requests for references. There is one for each fetch.
@@ -82,8 +83,8 @@ func TestGitRepositoriesAreFetchedAtTheirReference(t *testing.T) {
 	} {
 		t.Run(ref, func(t *testing.T) {
 			r := expanded(t, fromLib(url, strings.Split(ref, "\n  ")...), access(server, nil), "s")
-			if len(r.Sources) != 1 || r.Sources[0] != (SourcePin{URL: url, Requested: want.requested, Revision: want.commit}) {
-				t.Fatalf("sources %+v", r.Sources)
+			if len(r.Pins) != 1 || r.Pins[0] != (source.Pin{URL: url, Requested: want.requested, Revision: want.commit}) {
+				t.Fatalf("sources %+v", r.Pins)
 			}
 			name := map[string]string{first: "lib-one", second: "lib-two"}[want.commit]
 			if o := object(t, r, "ConfigMap x/"+name); o.Origin.File != url+"@"+want.commit[:12]+":deploy/cm.yaml" {
@@ -99,26 +100,26 @@ func TestOtherRepositoriesArePinnedAndFetchedOnce(t *testing.T) {
 	state := fromLib(url, "ref: {branch: main}")
 	state["s/more.yaml"] = strings.Replace(kustomization("docs", "deploy", "namePrefix: more-"), "name: flux-system}\n", "name: lib}\n", 1)
 	o := access(server, nil)
-	o.Remotes.CacheDir = t.TempDir()
+	o.Sources.GitCacheDir = t.TempDir()
 	first := expanded(t, state, o, "s")
 	object(t, first, "ConfigMap x/more-lib-two")
 	if n := infoRequests(server); n != 1 {
 		t.Errorf("fetched %d times", n)
 	}
 	repo.Commit(map[string]string{"deploy/cm.yaml": cm("lib-three")})
-	if moved := expanded(t, state, o, "s"); moved.Digest == first.Digest || moved.Sources[0].Revision == second {
-		t.Errorf("without pins: %+v", moved.Sources)
+	if moved := expanded(t, state, o, "s"); moved.Digest == first.Digest || moved.Pins[0].Revision == second {
+		t.Errorf("without pins: %+v", moved.Pins)
 	}
-	o.Remotes.Pins = first.Sources
+	o.Sources.Pins = first.Pins
 	again := expanded(t, state, o, "s")
-	if again.Digest != first.Digest || !slices.Equal(again.Sources, first.Sources) {
-		t.Errorf("with pins: %+v, want %+v", again.Sources, first.Sources)
+	if again.Digest != first.Digest || !slices.Equal(again.Pins, first.Pins) {
+		t.Errorf("with pins: %+v, want %+v", again.Pins, first.Pins)
 	}
 	server.Hang()
 	if kept := expanded(t, state, o, "s"); kept.Digest != first.Digest {
 		t.Error("a pinned commit in the cache needs the remote")
 	}
-	o.Remotes.CacheDir, o.Remotes.Pins[0].Revision = t.TempDir(), strings.Repeat("e", 40)
+	o.Sources.GitCacheDir, o.Sources.Pins[0].Revision = t.TempDir(), strings.Repeat("e", 40)
 	server.Instead(nil)
 	refused(t, state, o, "s", "GitRepository.source.toolkit.fluxcd.io flux-system/lib", strings.Repeat("e", 40), "is not in repository "+url)
 }
@@ -129,10 +130,10 @@ func TestCredentialsAreOnlySentToTheirServer(t *testing.T) {
 	url := server.URL("team/lib.git")
 	state, o := fromLib(url, "ref: {branch: main}"), access(server, map[string]string{"username": "reader", "password": canary})
 	r := expanded(t, state, o, "s")
-	if r.Sources[0].Revision != second {
-		t.Errorf("sources %+v", r.Sources)
+	if r.Pins[0].Revision != second {
+		t.Errorf("sources %+v", r.Pins)
 	}
-	for _, text := range append(slices.Clone(manifests.Lines(r.Warnings)), r.Sources[0].URL, r.Sources[0].Requested) {
+	for _, text := range append(slices.Clone(manifests.Lines(r.Warnings)), r.Pins[0].URL, r.Pins[0].Requested) {
 		if strings.Contains(text, canary) {
 			t.Errorf("%q holds a secret", text)
 		}
@@ -161,8 +162,8 @@ func TestCredentialsAreOnlySentToTheirServer(t *testing.T) {
 		defer server.Instead(nil)
 		o := access(elsewhere, map[string]string{"username": "reader", "password": canary})
 		o.BootstrapSecrets[0].Data["ca.crt"] = append(slices.Clone(server.CA()), elsewhere.CA()...)
-		if r := expanded(t, state, o, "s"); r.Sources[0].Revision != second {
-			t.Errorf("sources %+v", r.Sources)
+		if r := expanded(t, state, o, "s"); r.Pins[0].Revision != second {
+			t.Errorf("sources %+v", r.Pins)
 		}
 		asked := elsewhere.Requests()
 		if len(asked) == 0 {
@@ -180,9 +181,9 @@ func TestCredentialsAreOnlySentToTheirServer(t *testing.T) {
 			"https://git.example.com/team": "https://git.example.com/team/lib.git", "ssh://git.example.com/team": "git@git.example.com:team/lib.git",
 		} {
 			o := o
-			o.Helm.Mirrors = []Mirror{{From: from, To: mirror.URL("m"), Credentials: map[string][]byte{"ca.crt": mirror.CA()}}}
-			if r := expanded(t, fromLib(address, "ref: {branch: main}"), o, "s"); r.Sources[0].Revision != second {
-				t.Errorf("sources %+v", r.Sources)
+			o.Sources.Mirrors = source.Mirrors{{From: from, To: mirror.URL("m"), Credentials: map[string][]byte{"ca.crt": mirror.CA()}}}
+			if r := expanded(t, fromLib(address, "ref: {branch: main}"), o, "s"); r.Pins[0].Revision != second {
+				t.Errorf("sources %+v", r.Pins)
 			}
 		}
 		if len(mirror.Requests()) == 0 {
@@ -229,12 +230,12 @@ func TestRepositoriesThatCannotBeRead(t *testing.T) {
 	})
 	t.Run("left to Flux offline", func(t *testing.T) {
 		o := o
-		o.Helm.Offline = true
+		o.Offline = true
 		before := len(server.Requests())
 		refused(t, fromLib(url), o, "s", "is another repository or revision", "is not fetched offline", "the manifests do not install Flux")
 		r := expanded(t, fromLib(url).with(files{"s/flux.yaml": installFlux()}), o, "s")
-		if len(r.Skipped) != 1 || len(r.Sources) != 0 || len(server.Requests()) != before {
-			t.Errorf("skipped %+v, sources %+v", r.Skipped, r.Sources)
+		if len(r.Skipped) != 1 || len(r.Pins) != 0 || len(server.Requests()) != before {
+			t.Errorf("skipped %+v, sources %+v", r.Skipped, r.Pins)
 		}
 	})
 }
@@ -243,7 +244,7 @@ func TestServersThatMisbehave(t *testing.T) {
 	server, _, _, _ := serveLib(t)
 	state := fromLib(server.URL("team/lib.git"), "ref: {branch: main}")
 	o := access(server, map[string]string{"username": "reader", "password": canary})
-	o.Remotes.Limits.Duration = 3 * time.Second
+	o.Sources.Limits.Duration = 3 * time.Second
 	later := func(t *testing.T, wants ...string) {
 		t.Helper()
 		_, err := Expand(context.Background(), state.snapshot(), []string{"s"}, o)
@@ -264,7 +265,7 @@ func TestServersThatMisbehave(t *testing.T) {
 		server.Hang()
 		later(t, "it did not answer within 3s")
 	})
-	o.Remotes.Limits.Duration = time.Minute
+	o.Sources.Limits.Duration = time.Minute
 	t.Run("garbage", func(t *testing.T) {
 		server.Instead(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("\x00\x01garbage " + canary)) }))
 		later(t, "not from a Git server")
@@ -279,52 +280,36 @@ func TestServersThatMisbehave(t *testing.T) {
 	})
 	t.Run("too large", func(t *testing.T) {
 		server.Instead(nil)
-		o.Remotes.Limits.PackBytes = 100
+		o.Sources.Limits.PackBytes = 100
 		refused(t, state, o, "s", "limit exceeded")
 	})
-}
-
-func TestOtherRepositoriesAreCounted(t *testing.T) {
-	server, _, _, _ := serveLib(t)
-	state := files{}
-	for i, ref := range []string{"branch: main", "tag: v1.0.0", "tag: v1.2.0"} {
-		name := string(rune('a' + i))
-		state["s/"+name+".yaml"] = strings.Replace(kustomization(name, "deploy", "namePrefix: "+name+"-"), "name: flux-system}\n", "name: "+name+"}\n", 1) +
-			gitRepository(name, server.URL("team/lib.git"), "ref: {"+ref+"}", "secretRef: {name: lib}")
-	}
-	o := access(server, nil)
-	if r := expanded(t, state, o, "s"); len(r.Sources) != 3 {
-		t.Errorf("sources %+v", r.Sources)
-	}
-	o.Bounds.Repositories = 2
-	refused(t, state, o, "s", "Kustomization flux-system/c", "more than 2 other repositories or revisions in one plan")
 }
 
 func TestOtherRevisionsOfTheRepository(t *testing.T) {
 	server, _, first, _ := serveLib(t)
 	server.RequireBasic("plan", canary)
-	own := source.Options{URL: server.URL("team/lib.git"), Auth: source.Auth{Username: "plan", Password: canary, CABundle: server.CA()}}
-	o := Options{Remotes: &RemoteOptions{Own: own}}
+	own := git.Options{URL: server.URL("team/lib.git"), Auth: git.Auth{Username: "plan", Password: canary, CABundle: server.CA()}}
+	o := Options{Sources: source.Options{Own: own}}
 	o.Repository.URLs = []string{own.URL}
 	state := fromLib("ssh://git@"+strings.TrimPrefix(own.URL, "https://"), "ref: {tag: v1.0.0}")
 	state["s/all.yaml"] = strings.Replace(state["s/all.yaml"], "  secretRef: {name: lib}\n", "", 1)
-	if r := expanded(t, state, o, "s"); len(r.Sources) != 1 || r.Sources[0].Revision != first {
-		t.Errorf("sources %+v", r.Sources)
+	if r := expanded(t, state, o, "s"); len(r.Pins) != 1 || r.Pins[0].Revision != first {
+		t.Errorf("sources %+v", r.Pins)
 	}
-	o.Remotes.Own.Verify = &source.Verify{Mode: source.VerifyCommit, SSHAllowedSigners: [][]byte{[]byte(signer)}}
+	o.Sources.Own.Verify = &git.Verify{Mode: git.VerifyCommit, SSHAllowedSigners: [][]byte{[]byte(signer)}}
 	refused(t, state, o, "s", "is not signed")
 }
 
 func TestTokensOfProvidersAreLeftToFlux(t *testing.T) {
 	server, _, _, second := serveLib(t)
 	state := fromLib(server.URL("team/lib.git"), "ref: {branch: main}", "provider: github").with(files{"s/flux.yaml": installFlux()})
-	if r := expanded(t, state, access(server, nil), "s"); len(r.Sources) != 1 || r.Sources[0].Revision != second {
-		t.Errorf("one that needs no token: %+v", r.Sources)
+	if r := expanded(t, state, access(server, nil), "s"); len(r.Pins) != 1 || r.Pins[0].Revision != second {
+		t.Errorf("one that needs no token: %+v", r.Pins)
 	}
 	server.RequireBasic("token", canary)
 	r := expanded(t, state, access(server, nil), "s")
-	if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, "needs a github token that only the tool on the cluster gets") || len(r.Sources) != 0 {
-		t.Errorf("skipped %+v, sources %+v", r.Skipped, r.Sources)
+	if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, "needs a github token that only the tool on the cluster gets") || len(r.Pins) != 0 {
+		t.Errorf("skipped %+v, sources %+v", r.Skipped, r.Pins)
 	}
 }
 
@@ -346,18 +331,18 @@ func TestApplicationsFromOtherRepositories(t *testing.T) {
 	for revision, want := range map[string]string{
 		"main": third, "HEAD": third, "v1.0.0": first, "1.x": second, first: first, "refs/pull/7/head": first, "refs/tags/v1.2.0": second,
 	} {
-		o := Options{Remotes: &RemoteOptions{}, BootstrapSecrets: []BootstrapSecret{certs, secret("repo-creds", strings.TrimSuffix(url, "/lib.git"))}}
+		o := Options{BootstrapSecrets: []BootstrapSecret{certs, secret("repo-creds", strings.TrimSuffix(url, "/lib.git"))}}
 		r := expanded(t, state(revision), o, "argocd")
-		if len(r.Sources) != 1 || r.Sources[0] != (SourcePin{URL: url, Requested: "revision " + revision, Revision: want}) {
-			t.Errorf("%s: sources %+v, want %s", revision, r.Sources, want)
+		if len(r.Pins) != 1 || r.Pins[0] != (source.Pin{URL: url, Requested: "revision " + revision, Revision: want}) {
+			t.Errorf("%s: sources %+v, want %s", revision, r.Pins, want)
 		}
-		o.Remotes.Pins = r.Sources
+		o.Sources.Pins = r.Pins
 		before := infoRequests(server)
 		if again := expanded(t, state(revision), o, "argocd"); again.Digest != r.Digest || infoRequests(server) != before+1 {
 			t.Errorf("%s: with its pin it was asked %d times", revision, infoRequests(server)-before)
 		}
 	}
-	o := Options{Remotes: &RemoteOptions{}, BootstrapSecrets: []BootstrapSecret{certs, secret("repository", url)}}
+	o := Options{BootstrapSecrets: []BootstrapSecret{certs, secret("repository", url)}}
 	expanded(t, state("main"), o, "argocd")
 	refused(t, state("gone"), o, "argocd", "argocd/else (argocd/else.yaml:2)", `at "gone" cannot be fetched`, `no branch "gone"`)
 	o.BootstrapSecrets = o.BootstrapSecrets[:1]

@@ -8,12 +8,13 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/jsonnet"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
+	"github.com/refloat-dev/refloat/manifests/source/versions"
 )
 
 // argoRenderer renders Applications, one at a time.
@@ -45,7 +46,7 @@ func (r *argoRenderer) warn(message string) { r.warnings = append(r.warnings, me
 
 // Tree implements argocd.Renderer.
 func (r *argoRenderer) Tree(ctx context.Context, q argocd.TreeRequest) (argocd.Tree, error) {
-	if isVersion(q.Revision) {
+	if source.IsVersion(q.Revision) {
 		q.Revision, q.TagPrefix = q.TagPrefix+q.Revision, ""
 	}
 	if r.own(q.RepoURL) {
@@ -54,11 +55,11 @@ func (r *argoRenderer) Tree(ctx context.Context, q argocd.TreeRequest) (argocd.T
 		}
 		return r.otherRevision(ctx, q)
 	}
-	shown := flux.Redacted(q.RepoURL)
+	shown := redact.URL(q.RepoURL)
 	switch {
 	case strings.HasPrefix(q.RepoURL, "oci://"):
 		return argocd.Tree{}, fmt.Errorf("%w: manifests in an OCI registry (%s) are %w", argocd.ErrUnavailable, shown, manifests.Unsupported)
-	case r.options.Git == nil:
+	case r.options.sources == nil:
 		return argocd.Tree{}, fmt.Errorf("%w: %s is another repository, which is %w", argocd.ErrUnavailable, shown, manifests.Offline)
 	}
 	return r.fetch(ctx, q.RepoURL, q.Revision, tagsOf(q))
@@ -71,8 +72,8 @@ func (r *argoRenderer) here() argocd.Tree {
 }
 
 // fetch reads another repository and resolves the revision there.
-func (r *argoRenderer) fetch(ctx context.Context, repoURL, revision string, tags source.Tags) (argocd.Tree, error) {
-	snap, err := r.options.Git.Fetch(ctx, flux.GitRequest{
+func (r *argoRenderer) fetch(ctx context.Context, repoURL, revision string, tags versions.Spelling) (argocd.Tree, error) {
+	snap, err := r.options.sources.Git(ctx, source.GitRequest{
 		URL:         repoURL,
 		Revision:    revision,
 		Tags:        tags,
@@ -81,15 +82,15 @@ func (r *argoRenderer) fetch(ctx context.Context, repoURL, revision string, tags
 	if err != nil {
 		return argocd.Tree{}, unfetchedTree(repoURL, revision, err)
 	}
-	return argocd.Tree{FS: snap.FS, URL: flux.Redacted(repoURL), Commit: snap.Commit}, nil
+	return argocd.Tree{FS: snap.FS, URL: redact.URL(repoURL), Commit: snap.Commit}, nil
 }
 
 // unfetchedTree converts the error of a fetch for package argocd.
 func unfetchedTree(url, revision string, err error) error {
 	if skipped := (*skippedError)(nil); errors.As(err, &skipped) {
-		return fmt.Errorf("%w: %s %w", argocd.ErrUnavailable, flux.Redacted(url), skipped.Err)
+		return fmt.Errorf("%w: %s %w", argocd.ErrUnavailable, redact.URL(url), skipped.Err)
 	}
-	return fmt.Errorf("%s at %q cannot be fetched: %w", flux.Redacted(url), shortened(revision), err)
+	return fmt.Errorf("%s at %q cannot be fetched: %w", redact.URL(url), shortened(revision), err)
 }
 
 // target converts a tree for package render.

@@ -14,8 +14,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 // secretType is the label of the Secrets that Argo CD reads.
@@ -23,11 +23,11 @@ const secretType = "argocd.argoproj.io/secret-type"
 
 // own reports whether the address belongs to the repository that is being rendered.
 func (r *argoRenderer) own(url string) bool {
-	return r.tool.adopted[flux.CanonicalURL(url)] != "" || r.repository().Has(url)
+	return r.tool.adopted[source.CanonicalURL(url)] != "" || r.repository().Has(url)
 }
 
 // repository returns the known addresses of the repository that is being rendered.
-func (r *argoRenderer) repository() flux.Repository {
+func (r *argoRenderer) repository() source.Repository {
 	return r.options.Repository.With(r.tool.snapshot.URL)
 }
 
@@ -65,7 +65,7 @@ func (r *argoRenderer) atHand(address string) bool {
 	if u, err := url.Parse(address); err == nil && (u.Scheme == "file" || imagemirror.IsLoopback(u.Hostname())) || filepath.IsAbs(address) {
 		return true
 	}
-	mirror, _ := bestMirror(r.options.Helm.Mirrors, address)
+	mirror, _ := r.options.Sources.Mirrors.Find(address)
 	return mirror != nil
 }
 
@@ -90,7 +90,7 @@ func collectRepositories(value any, named map[string]*namedRepository, depth int
 	case map[string]any:
 		url := nested.String(v, "repoURL")
 		if url != "" && nested.String(v, "chart") == "" && !strings.Contains(url, "{{") && !strings.HasPrefix(url, "oci://") {
-			key := flux.CanonicalURL(url)
+			key := source.CanonicalURL(url)
 			if named[key] == nil {
 				named[key] = &namedRepository{url: url}
 			}
@@ -170,9 +170,9 @@ func (r *argoRenderer) credentialFor(address string) map[string]string {
 // covers reports whether a Secret is for an address. As in Argo CD, a prefix may end anywhere after the host.
 func (c credential) covers(address string) bool {
 	if c.prefix {
-		return sameServer(c.url, address) && strings.HasPrefix(address, c.url)
+		return source.SameServer(c.url, address) && strings.HasPrefix(address, c.url)
 	}
-	return sameServer(c.url, address) && flux.CanonicalURL(c.url) == flux.CanonicalURL(address)
+	return source.SameServer(c.url, address) && source.CanonicalURL(c.url) == source.CanonicalURL(address)
 }
 
 // bestCredential returns the credentials of the repository itself, else those with the longest matching prefix.
@@ -219,7 +219,7 @@ func trustOf(objects []manifests.Object) trust {
 // gitCredentials returns credentials in the format of package flux.
 func (t trust) gitCredentials(address string, data map[string]string) map[string][]byte {
 	out := map[string][]byte{}
-	if u, err := url.Parse(asURL(address)); err == nil && u.Scheme == "ssh" && t.knownHosts != "" {
+	if u, err := url.Parse(source.AsURL(address)); err == nil && u.Scheme == "ssh" && t.knownHosts != "" {
 		out["known_hosts"] = []byte(t.knownHosts)
 	} else if err == nil && t.authorities[u.Hostname()] != "" {
 		out["caFile"] = []byte(t.authorities[u.Hostname()])

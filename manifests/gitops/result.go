@@ -16,10 +16,11 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 // result combines the objects of all units.
-func (d *driver) result(ctx context.Context, rendered *render.Result, charts []ChartPin, cluster clusterKinds) (*Result, error) {
+func (d *driver) result(ctx context.Context, rendered *render.Result, pins []source.Pin, cluster clusterKinds) (*Result, error) {
 	cluster.lift(rendered, d.attempt)
 	skipped, err := d.outcome(cluster)
 	if err = cmp.Or(err, d.handedOver(rendered)); err != nil {
@@ -50,7 +51,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, charts []C
 		Objects:    objects,
 		Skipped:    skipped,
 		Digest:     rendered.Digest,
-		Charts:     charts,
+		Pins:       pins,
 		Faults:     d.faults,
 		Unfinished: unfinished,
 		Empty:      d.empty(),
@@ -78,7 +79,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, charts []C
 
 // valid returns an error for invalid rules, and for objects that an API server would refuse.
 func (d *driver) valid(objects []manifests.Object) error {
-	faults := append(invalidRules(objects), validity.Check(manifests.Optional(objects, d.options.Optional), d.options.Helm.KubeVersion)...)
+	faults := append(invalidRules(objects), validity.Check(manifests.Optional(objects, d.options.Optional), d.options.KubeVersion)...)
 	if !d.options.Unapplied {
 		return d.tolerated(faults)
 	}
@@ -145,7 +146,8 @@ func digest(r *Result) (string, error) {
 			return "", fmt.Errorf("%s: %s cannot be written as JSON: %w", o.Origin, o.ID(), err)
 		}
 	}
-	for _, c := range r.Charts {
+	for _, p := range source.Charts(r.Pins) {
+		c := struct{ Repository, Name, Requested, Version, Digest, Manifest string }{p.URL, p.Chart, p.Requested, p.Version, p.Digest, p.Revision}
 		if err := encoder.Encode(c); err != nil {
 			return "", err
 		}
@@ -211,10 +213,10 @@ func (d *driver) outcome(cluster clusterKinds) ([]Skipped, error) {
 // final reports whether the definition fails for every caller, and not only because the network or
 // a bootstrap Secret is missing. Then a caller in mode Lint sees the same error as a plan.
 func (d *driver) final(a *attempt) bool {
-	if d.options.Mode != Lint || d.options.Helm.Offline || a.waiting != nil {
+	if d.options.Mode != Lint || d.options.Offline || a.waiting != nil {
 		return false
 	}
-	var unfetched *flux.UnfetchedError
+	var unfetched *manifests.UnfetchedError
 	return a.skipped == nil || !errors.As(a.skipped, &unfetched)
 }
 

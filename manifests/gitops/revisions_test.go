@@ -8,10 +8,11 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // ownFleet returns a repository for Argo CD with an old tag, a branch and a hydrated branch.
-func ownFleet(t *testing.T) (server *gittest.Server, own source.Options, old string) {
+func ownFleet(t *testing.T) (server *gittest.Server, own git.Options, old string) {
 	t.Helper()
 	repo := gittest.NewRepo(t)
 	repo.Commit(map[string]string{"app/a.yaml": plainCM("old")})
@@ -24,7 +25,7 @@ func ownFleet(t *testing.T) (server *gittest.Server, own source.Options, old str
 	repo.Git("checkout", "-q", "main")
 	repo.Commit(map[string]string{"app/a.yaml": plainCM("new"), "s/argo.yaml": installArgo()})
 	server = gittest.NewServer(t, map[string]*gittest.Repo{"platform/fleet.git": repo})
-	return server, source.Options{URL: server.URL("platform/fleet.git"), Branch: "main", Auth: source.Auth{CABundle: server.CA()}}, old
+	return server, git.Options{URL: server.URL("platform/fleet.git"), Branch: "main", Auth: git.Auth{CABundle: server.CA()}}, old
 }
 
 func TestOtherRevisionsOfTheRepositoryForArgoCD(t *testing.T) {
@@ -32,7 +33,7 @@ func TestOtherRevisionsOfTheRepositoryForArgoCD(t *testing.T) {
 	at := func(revision string) string {
 		return strings.NewReplacer(fleet, own.URL, "targetRevision: main", "targetRevision: "+revision).Replace(application("app", "app"))
 	}
-	snap, err := source.Fetch(t.Context(), own)
+	snap, err := git.Fetch(t.Context(), own)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +43,7 @@ func TestOtherRevisionsOfTheRepositoryForArgoCD(t *testing.T) {
 		here.FS = files.FS
 		return Expand(t.Context(), &here, []string{"s"}, o)
 	}
-	o := Options{Remotes: &RemoteOptions{Own: own}}
+	o := Options{Sources: source.Options{Own: own}}
 	for revision, want := range map[string]string{
 		"main": "new", "HEAD": "new", "v1.0.0": "old", "1.x": "old", "stable": "old", "refs/tags/v1.0.0": "old", old: "old", snap.Commit: "new",
 		"staging": "new", "refs/heads/staging": "new", "gone": "new",
@@ -53,8 +54,8 @@ func TestOtherRevisionsOfTheRepositoryForArgoCD(t *testing.T) {
 				t.Fatal(err)
 			}
 			made := object(t, r, "ConfigMap shop/"+want)
-			if want == "old" && (len(r.Sources) != 1 || r.Sources[0].Revision != old || made.Origin.File != own.URL+"@"+old[:12]+":app/a.yaml") {
-				t.Errorf("sources %+v, from %s", r.Sources, made.Origin)
+			if want == "old" && (len(r.Pins) != 1 || r.Pins[0].Revision != old || made.Origin.File != own.URL+"@"+old[:12]+":app/a.yaml") {
+				t.Errorf("sources %+v, from %s", r.Pins, made.Origin)
 			}
 			branch := strings.Contains(revision, "staging") || revision == "gone"
 			if warned := strings.Contains(strings.Join(manifests.Lines(r.Warnings), " "), "but is rendered from commit"); warned != branch {
@@ -93,7 +94,7 @@ func TestOtherRevisionsOfTheRepositoryForArgoCD(t *testing.T) {
 		}
 	}
 	server.Hang()
-	o.Remotes.Limits.Duration = time.Second
+	o.Sources.Limits.Duration = time.Second
 	if _, err := expand(at("v1.0.0"), o); err == nil || !strings.Contains(err.Error(), `"v1.0.0" cannot be fetched`) {
 		t.Errorf("without an answer: %v", err)
 	}
@@ -125,9 +126,9 @@ func TestVersionRangesSelectTheNewestTag(t *testing.T) {
 	at := func(revision string) files {
 		return files{"s/a.yaml": trusting(server) + strings.NewReplacer(fleet, url, "main", revision).Replace(application("a", "app"))}
 	}
-	own := Options{Remotes: &RemoteOptions{Own: source.Options{URL: url, Auth: source.Auth{CABundle: server.CA()}}}}
+	own := Options{Sources: source.Options{Own: git.Options{URL: url, Auth: git.Auth{CABundle: server.CA()}}}}
 	own.Repository.URLs = []string{url}
-	for _, o := range []Options{own, {Remotes: &RemoteOptions{}}} {
+	for _, o := range []Options{own, {}} {
 		for revision, want := range map[string]string{
 			"1.*": "v1.1.0", "v1.*": "v1.1.0", "^1.0.0": "v1.1.0", "~1.0": "v1.0.5", "'>=1.0.0 <2.0.0'": "v1.1.0", "'*'": "v1.1.0", "1 - 2": "v1.1.0",
 			"1.x": "v1.1.0", "0.*": "v0.9", "1.*, tagPrefix: web/": "web-1.3.0", "1.0.1, tagPrefix: web/": "web-1.0.1",

@@ -5,8 +5,8 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/jq"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
 // invalidRules compiles the programs that the repository contains for its objects: health checks in
@@ -32,7 +32,7 @@ func invalidRules(objects []manifests.Object) []error {
 			check(o, h.From, func() error { return health.Validate(h) })
 		}
 		for _, rule := range o.Rules.Ignore {
-			check(o, rule.From, func() error { return verify.ValidateIgnored(rule) })
+			check(o, rule.From, func() error { return jq.Validate(rule) })
 		}
 	}
 	return faults

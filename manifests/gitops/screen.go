@@ -7,8 +7,9 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 // Screen keeps a pull request from sending bootstrap Secrets or decrypted values to its author. It
@@ -53,7 +54,7 @@ func (s *screening) check(repository string, proxied bool, more ...string) error
 		return nil
 	}
 	skip := func(format string, args ...any) error {
-		return &flux.SkippedError{Err: fmt.Errorf(format, args...)}
+		return &manifests.SkippedError{Err: fmt.Errorf(format, args...)}
 	}
 	for _, part := range append(more, repository) {
 		if redact.Output(part, s.private, s.opened) != redact.Output(part) && !s.inRepository(part) {
@@ -61,7 +62,7 @@ func (s *screening) check(repository string, proxied bool, more ...string) error
 				"Take that value from a ConfigMap, or check it with refloat plan")
 		}
 	}
-	repository = withoutCredentials(repository)
+	repository = source.Address(repository)
 	if s.Trusted != nil && (proxied || !slices.Contains(s.Trusted, repository)) {
 		return skip("is not fetched, because the base commit does not read its source, which could receive the given Secrets. " +
 			"To check it, omit --bootstrap-file or --base")

@@ -30,8 +30,8 @@ func TestScreen(t *testing.T) {
 		o := mirrored(server)
 		o.BootstrapSecrets, o.Mode, o.Screen = []BootstrapSecret{secret}, Partial, &Screen{Trusted: c.trusted}
 		r := expanded(t, repo, o, "s")
-		if c.skipped == "" && (len(r.Charts) != 1 || len(r.Screened) != 1) || c.skipped != "" && (len(r.Charts) > 0 || len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.skipped)) {
-			t.Errorf("%s: charts %+v, skipped %+v", name, r.Charts, r.Skipped)
+		if c.skipped == "" && (len(r.Pins) != 1 || len(r.Screened) != 1) || c.skipped != "" && (len(r.Pins) > 0 || len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.skipped)) {
+			t.Errorf("%s: charts %+v, skipped %+v", name, r.Pins, r.Skipped)
 		}
 	}
 }

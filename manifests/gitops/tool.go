@@ -30,7 +30,7 @@ type tool interface {
 
 // Every tool returns the errors of package flux for definitions that it does not expand.
 type (
-	skippedError = flux.SkippedError
+	skippedError = manifests.SkippedError
 	notYetError  = flux.NotYetError
 )
 

@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/order"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // plane is the control plane for all tests of this package. Each test uses its own namespace. No controller of Flux
@@ -45,7 +45,7 @@ func planOf(t *testing.T, namespace string, paths []string, replace ...string) P
 		text := strings.NewReplacer(replace...).Replace(string(f.Data))
 		files[f.Name] = &fstest.MapFile{Data: []byte(strings.ReplaceAll(text, "TEAM", namespace))}
 	}
-	snapshot := &source.Snapshot{FS: files, URL: "https://git.example.com/fleet.git", Ref: "refs/heads/main", Commit: commit}
+	snapshot := &git.Snapshot{FS: files, URL: "https://git.example.com/fleet.git", Ref: "refs/heads/main", Commit: commit}
 	var options gitops.Options
 	options.PathNamespaces = map[string]string{"charts/db": namespace}
 	r, err := gitops.Expand(t.Context(), snapshot, paths, options)

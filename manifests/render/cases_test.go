@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // reference renders a directory on disk with unmodified kustomize.
@@ -68,7 +68,7 @@ func TestSameAsKustomize(t *testing.T) {
 	} {
 		writeTestFile(t, filepath.Join(dir, name), content)
 	}
-	snap, err := source.Directory(dir)
+	snap, err := git.Directory(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +95,7 @@ func writeTestFile(t *testing.T, name, content string) {
 // its line. A kustomization must give what kustomize itself gives. It returns the number of objects.
 func renderRepository(t *testing.T, dir, path string) int {
 	t.Helper()
-	snap, err := source.Directory(dir)
+	snap, err := git.Directory(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -24,7 +24,7 @@ const remotesDir = ".remote"
 
 // place returns the directory of the repository in the tree that is built. It appears in messages.
 func (b remoteBase) place() string {
-	_, at, ok := strings.Cut(Redacted(b.repository), "://")
+	_, at, ok := strings.Cut(shownURL(b.repository), "://")
 	if !ok {
 		at = strings.Replace(b.repository[strings.Index(b.repository, "@")+1:], ":", "/", 1)
 	}
@@ -124,7 +124,7 @@ func (r *renderer) mount(root string, files fs.FS) error {
 		return nil
 	})
 	if err != nil {
-		return PathCause(err)
+		return tree.PathCause(err)
 	}
 	r.files = all
 	if r.cloned == nil {

@@ -9,6 +9,8 @@ import (
 
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 // found lists what to render in a directory.
@@ -43,7 +45,7 @@ func (r *renderer) discover(ctx context.Context, dir string) (found, error) {
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case err != nil:
-			return inputErrorf(name, 0, "cannot be read: %v", PathCause(err))
+			return inputErrorf(name, 0, "cannot be read: %v", tree.PathCause(err))
 		case name != dir && (strings.HasPrefix(d.Name(), ".") || ignored(name, d)):
 			if d.IsDir() {
 				return fs.SkipDir
@@ -72,7 +74,7 @@ func (r *renderer) ignoredBelow(dir string) func(string, fs.DirEntry) bool {
 
 // enter decides whether a directory is walked or built.
 func (r *renderer) enter(all *found, dir string) error {
-	if chart := path.Join(dir, "Chart.yaml"); IsFile(r.files, chart) {
+	if chart := path.Join(dir, "Chart.yaml"); tree.IsFile(r.files, chart) {
 		all.files = append(all.files, chart) // the error for it explains that this is a chart; its templates may not cause one
 		return fs.SkipDir
 	}
@@ -91,12 +93,6 @@ func (r *renderer) enter(all *found, dir string) error {
 	return nil
 }
 
-// IsFile reports whether a name is that of a regular file.
-func IsFile(files fs.FS, name string) bool {
-	info, err := fs.Stat(files, name)
-	return err == nil && info.Mode().IsRegular()
-}
-
 // consider adds a file that looks like a manifest.
 func (r *renderer) consider(all *found, name string, d fs.DirEntry) error {
 	switch {
@@ -104,7 +100,7 @@ func (r *renderer) consider(all *found, name string, d fs.DirEntry) error {
 		info, err := fs.Stat(r.files, name)
 		if err != nil {
 			if IsManifestName(name) {
-				return inputErrorf(name, 0, "the symbolic link cannot be followed: %v", PathCause(err))
+				return inputErrorf(name, 0, "the symbolic link cannot be followed: %v", tree.PathCause(err))
 			}
 			return nil
 		}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io/fs"
 	"slices"
 	"strings"
 	"sync"
@@ -91,14 +90,6 @@ func (w *warnings) sorted() []manifests.Problem {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return manifests.SortedWarnings(w.all)
-}
-
-// PathCause removes the operation and the path from a file system error, for callers that add a better file name.
-func PathCause(err error) error {
-	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
-		return pathErr.Err
-	}
-	return err
 }
 
 // ErrorAt returns the error for an invalid manifest. cause may be nil.

@@ -27,7 +27,7 @@ const fetchTimeout = 30 * time.Second
 // fetch downloads a remote resource file and replaces its URL. kustomize never sees the URL,
 // because its client has no timeout and no size limit, and falls back to running git.
 func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yaml.Node) {
-	url := Redacted(n.Value)
+	url := shownURL(n.Value)
 	if s.r.options.Offline {
 		s.faultBy(errors.Join(ErrRemote, manifests.Offline), k.at(n, "resources"), "refers to %q, which is %s", url, manifests.Offline)
 		return
@@ -52,7 +52,7 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 	file := path.Join(dir, name)
 	s.overlay[file] = content
 	s.fetched[file] = url
-	s.r.warnings.addf("%s:%d: %s was fetched from the network, so the commit does not pin its content", k.file, k.doc.at(n), Redacted(n.Value))
+	s.r.warnings.addf("%s:%d: %s was fetched from the network, so the commit does not pin its content", k.file, k.doc.at(n), shownURL(n.Value))
 	n.Value, n.Tag, n.Style = name, "!!str", 0
 	k.changed = true
 	s.resources.add(file, false)

@@ -13,6 +13,8 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 // field checks one field of a kustomization. Fields without file names are left to kustomize.
@@ -125,7 +127,7 @@ func (s *survey) cloneBase(ctx context.Context, k *kustomization, dir string, n 
 		return false
 	case !s.r.options.AllowRemoteBases:
 		s.faultBy(errNotAllowed, at, "refers to the remote %q: copy the directory into the repository, %s",
-			Redacted(n.Value), manifests.RemoteBase)
+			shownURL(n.Value), manifests.RemoteBase)
 		return false
 	}
 	local, ok := s.clone(ctx, at, dir, b)
@@ -164,7 +166,7 @@ func (s *survey) stat(at place, dir, value string) (string, fs.FileInfo, bool) {
 	}
 	info, err := fs.Stat(s.r.files, target)
 	if err != nil {
-		s.fault(at, "refers to %q: %v", short(value), PathCause(err))
+		s.fault(at, "refers to %q: %v", short(value), tree.PathCause(err))
 		return "", nil, false
 	}
 	return target, info, true
@@ -175,9 +177,9 @@ func (l *faultList) remote(at place, value string) {
 	switch {
 	case at.field != "resources" || !isHTTP(value) || isClone(value):
 		l.faultBy(ErrRemote, at, "refers to the remote %q, which kustomize would clone: "+
-			"copy the directory, or the output of \"kustomize build\", into the repository", Redacted(value))
+			"copy the directory, or the output of \"kustomize build\", into the repository", shownURL(value))
 	default:
-		l.faultBy(errNotAllowed, at, "refers to the remote %q: copy it into the repository, %s", Redacted(value), manifests.RemoteBase)
+		l.faultBy(errNotAllowed, at, "refers to the remote %q: copy it into the repository, %s", shownURL(value), manifests.RemoteBase)
 	}
 }
 
@@ -246,7 +248,7 @@ func remoteInside(file string, d document, n *yaml.Node, key string) error {
 			value = after
 		}
 		if loads.MatchString(key) && isRemote(value) {
-			return inputErrorf(file, d.at(n), "%s refers to the remote %q: copy it into the repository", key, Redacted(value))
+			return inputErrorf(file, d.at(n), "%s refers to the remote %q: copy it into the repository", key, shownURL(value))
 		}
 	}
 	return nil
@@ -272,23 +274,8 @@ func isHTTP(value string) bool {
 	return err == nil && (u.Scheme == "http" || u.Scheme == "https")
 }
 
-// Redacted removes the parts of a URL that may be secret: the user and all parameters except the
-// revision. The rest stays, so that users can find the URL in their files.
-func Redacted(value string) string {
+// shownURL returns a URL for messages.
+func shownURL(value string) string {
 	const longest = 500
-	if u, err := url.Parse(value); err == nil && u.Host != "" {
-		ref := u.Query().Get("ref")
-		u.User, u.RawQuery, u.Fragment = nil, "", ""
-		if ref != "" {
-			u.RawQuery = url.Values{"ref": {ref}}.Encode()
-		}
-		value = u.String()
-	} else if scheme, rest, ok := strings.Cut(value, "://"); ok {
-		// A password may contain ? and a query @, so only the text that is in neither stays.
-		public, _, _ := strings.Cut(rest, "?")
-		value = scheme + "://" + public[min(strings.LastIndex(rest, "@")+1, len(public)):]
-	} else {
-		value, _, _ = strings.Cut(value, "?")
-	}
-	return text.Shorten(value, longest)
+	return text.Shorten(redact.URL(value), longest)
 }

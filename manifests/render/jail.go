@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"sigs.k8s.io/kustomize/kyaml/filesys"
+
+	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 // jail gives kustomize read-only access to the repository and to nothing else.
@@ -64,7 +66,7 @@ func (j *jail) CleanedAbs(p string) (filesys.ConfirmedDir, string, error) {
 	}
 	info, err := fs.Stat(j.r.files, name)
 	if err != nil {
-		return "", "", fmt.Errorf("%s: %w", name, PathCause(err))
+		return "", "", fmt.Errorf("%s: %w", name, tree.PathCause(err))
 	}
 	if info.IsDir() {
 		return filesys.ConfirmedDir(inJail(name)), "", nil
@@ -88,7 +90,7 @@ func Delink(files fs.FS, name string) (string, error) {
 		}
 		info, err := linker.Lstat(next)
 		if err != nil {
-			return "", fmt.Errorf("%s: %w", next, PathCause(err))
+			return "", fmt.Errorf("%s: %w", next, tree.PathCause(err))
 		}
 		if info.Mode()&fs.ModeSymlink == 0 {
 			resolved = next

@@ -10,7 +10,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -18,7 +18,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 // files is a repository: content by file name.
 type files map[string]string
 
-func (f files) snapshot() *source.Snapshot {
+func (f files) snapshot() *git.Snapshot {
 	m := fstest.MapFS{}
 	for name, content := range f {
 		if target, ok := strings.CutPrefix(content, "-> "); ok {
@@ -27,7 +27,7 @@ func (f files) snapshot() *source.Snapshot {
 		}
 		m[name] = &fstest.MapFile{Data: []byte(content), Mode: 0o644}
 	}
-	return &source.Snapshot{FS: m, URL: "test", Commit: strings.Repeat("c", 40)}
+	return &git.Snapshot{FS: m, URL: "test", Commit: strings.Repeat("c", 40)}
 }
 
 func render(t *testing.T, f files, o Options, paths ...string) *Result {

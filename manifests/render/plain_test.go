@@ -15,7 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 func TestPlainFiles(t *testing.T) {
@@ -356,7 +356,7 @@ func TestManyFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	snap, err := source.Directory(dir)
+	snap, err := git.Directory(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

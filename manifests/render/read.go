@@ -22,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/tools"
+	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 // budget counts the bytes that a rendering has read. A file that several overlays share counts
@@ -43,7 +44,7 @@ func (b *budget) add(file string, bytes int) int64 {
 func (r *renderer) read(file string) ([]byte, error) {
 	info, err := fs.Stat(r.files, file)
 	if err != nil {
-		return nil, inputErrorf(file, 0, "cannot be read: %v", PathCause(err))
+		return nil, inputErrorf(file, 0, "cannot be read: %v", tree.PathCause(err))
 	}
 	tooLarge := func(size string) error {
 		return inputErrorf(file, 0, "is %s bytes, more than the limit of %d for a manifest", size, maxFileBytes)
@@ -56,13 +57,13 @@ func (r *renderer) read(file string) ([]byte, error) {
 	}
 	f, err := r.files.Open(file)
 	if err != nil {
-		return nil, inputErrorf(file, 0, "cannot be read: %v", PathCause(err))
+		return nil, inputErrorf(file, 0, "cannot be read: %v", tree.PathCause(err))
 	}
 	defer func() { _ = f.Close() }()
 	var content bytes.Buffer
 	content.Grow(int(info.Size()) + bytes.MinRead)
 	if _, err := content.ReadFrom(io.LimitReader(f, maxFileBytes+1)); err != nil {
-		return nil, inputErrorf(file, 0, "cannot be read: %v", PathCause(err))
+		return nil, inputErrorf(file, 0, "cannot be read: %v", tree.PathCause(err))
 	}
 	if content.Len() > maxFileBytes {
 		return nil, tooLarge("more") // the file grew during the read
@@ -264,7 +265,7 @@ func ReadFile(files fs.FS, name string, limit int64) ([]byte, error) {
 	}
 	data, err := fs.ReadFile(files, name)
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", name, PathCause(err))
+		return nil, fmt.Errorf("%s cannot be read: %w", name, tree.PathCause(err))
 	}
 	return data, nil
 }

@@ -22,8 +22,9 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
+	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 // Options configure a rendering.
@@ -100,7 +101,7 @@ type Result struct {
 // of the snapshot; "." is the root. No paths means the root.
 //
 // Errors about content are *manifests.Problem, possibly several joined.
-func Render(ctx context.Context, snap *source.Snapshot, paths []string, o Options) (*Result, error) {
+func Render(ctx context.Context, snap *git.Snapshot, paths []string, o Options) (*Result, error) {
 	r := newRenderer(snap.FS, where(snap), o)
 	if len(paths) == 0 {
 		paths = []string{"."}
@@ -190,7 +191,7 @@ func (r *renderer) location(o manifests.Object) string {
 }
 
 // where names the snapshot in messages.
-func where(snap *source.Snapshot) string {
+func where(snap *git.Snapshot) string {
 	if snap.Commit == "" {
 		return snap.URL
 	}
@@ -239,7 +240,7 @@ func (r *renderer) unit(ctx context.Context, unit string) ([]manifests.Object, e
 // missing explains why a path cannot be read and lists the entries next to it.
 func (r *renderer) missing(unit string, err error) error {
 	if !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("path %q in %s: %w", unit, r.where, PathCause(err))
+		return fmt.Errorf("path %q in %s: %w", unit, r.where, tree.PathCause(err))
 	}
 	parent := path.Dir(unit)
 	entries, readErr := fs.ReadDir(r.files, parent)

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 func TestFieldsWithFilesAreSurveyed(t *testing.T) {
@@ -17,7 +17,7 @@ func TestFieldsWithFilesAreSurveyed(t *testing.T) {
 		"configMapGenerator: [&a {name: a, files: [a.yaml]}, {<<: *a, name: b}]": "<nil>",
 	} {
 		files := fstest.MapFS{"kustomization.yaml": {Data: []byte(text)}, "a.yaml": {Data: []byte("{apiVersion: v1, kind: Namespace, metadata: {name: a}}")}}
-		if _, err := Render(t.Context(), &source.Snapshot{FS: files}, nil, Options{}); !strings.Contains(fmt.Sprint(err), want) {
+		if _, err := Render(t.Context(), &git.Snapshot{FS: files}, nil, Options{}); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%s: %v, want %q", text, err, want)
 		}
 	}

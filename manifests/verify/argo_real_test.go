@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/order"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
@@ -57,7 +57,7 @@ func argoRepositoryFiles() fstest.MapFS {
 // A repository for Argo CD is applied and verified. The result is the same as if Argo CD had
 // written it.
 func TestARepositoryForArgoCD(t *testing.T) {
-	snap := &source.Snapshot{FS: argoRepositoryFiles(), URL: argoRepository, Ref: "refs/heads/main", Commit: strings.Repeat("a", 40)}
+	snap := &git.Snapshot{FS: argoRepositoryFiles(), URL: argoRepository, Ref: "refs/heads/main", Commit: strings.Repeat("a", 40)}
 	state, err := gitops.Expand(t.Context(), snap, []string{"argocd"}, gitops.Options{})
 	if err != nil {
 		t.Fatal(err)

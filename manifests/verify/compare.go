@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/jq"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -53,7 +54,7 @@ type comparer struct {
 	*target
 	inventory *inventoryCheck
 	scaled    map[manifests.ID]manifests.ID
-	jq        *jqCache
+	jq        *jq.Cache
 }
 
 func (m *comparer) comparison(ctx context.Context, i int, live *unstructured.Unstructured) (*comparison, error) {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/jq"
 )
 
 // pruner removes the fields that rules of the repository ignore. It removes them from both
@@ -21,7 +22,7 @@ type pruner struct {
 	rules []manifests.IgnoredFields
 	// record contains the managedFields of the live object.
 	record []metav1.ManagedFieldsEntry
-	jq     *jqCache
+	jq     *jq.Cache
 	used   uses
 }
 
@@ -55,18 +56,8 @@ func (p *pruner) prune(ctx context.Context, want, have map[string]any) (map[stri
 
 // plain returns a deep copy in which all integers are int64, as in a decoded object.
 func plain(object map[string]any) map[string]any {
-	out, _ := convertIntegers[int, int64](object).(map[string]any)
+	out, _ := nested.ConvertIntegers[int, int64](object).(map[string]any)
 	return out
-}
-
-// convertIntegers returns a deep copy with another type of integers.
-func convertIntegers[From, To int | int64](v any) any {
-	return nested.ConvertLeaves(v, func(leaf any) any {
-		if n, ok := leaf.(From); ok {
-			return To(n)
-		}
-		return leaf
-	})
 }
 
 // kept reports whether a field must not be removed, because every object needs it.
@@ -173,7 +164,7 @@ func indexed(path []string) []string {
 func (p *pruner) expression(ctx context.Context, from, expression string, want, have map[string]any) error {
 	var selected [2][][]string
 	for i, object := range []map[string]any{want, have} {
-		paths, err := p.jq.paths(ctx, expression, object)
+		paths, err := p.jq.Paths(ctx, expression, object)
 		if err != nil {
 			return fmt.Errorf("%s: jq expression %q: %w", from, clipped(expression), err)
 		}

@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/jq"
 )
 
 func TestRulesIgnoreFields(t *testing.T) {
@@ -36,7 +37,7 @@ func TestRulesIgnoreFields(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			tc.rule.From = "the rule"
 			want, have := parse(t, tc.want), parse(t, tc.have)
-			p := pruner{rules: []manifests.IgnoredFields{tc.rule}, record: record, jq: newJQCache(), used: uses{}}
+			p := pruner{rules: []manifests.IgnoredFields{tc.rule}, record: record, jq: &jq.Cache{}, used: uses{}}
 			w, h, err := p.prune(t.Context(), want, have)
 			if err != nil {
 				t.Fatal(err)
@@ -69,7 +70,7 @@ func TestInvalidRules(t *testing.T) {
 	for want, rule := range cases {
 		t.Run(want, func(t *testing.T) {
 			object := parse(t, `{"metadata":{},"spec":[1]}`)
-			p := pruner{rules: []manifests.IgnoredFields{rule}, jq: newJQCache(), used: uses{}}
+			p := pruner{rules: []manifests.IgnoredFields{rule}, jq: &jq.Cache{}, used: uses{}}
 			if _, _, err := p.prune(t.Context(), object, object); err == nil || !strings.Contains(err.Error(), want) {
 				t.Errorf("error %v, want one with %q", err, want)
 			}

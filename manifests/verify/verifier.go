@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/jq"
 )
 
 // verifier reads a cluster once, and passes each object to the parts that judge it.
@@ -32,7 +33,7 @@ func newVerifier(objects []manifests.Object, o Options, client *cluster.Client) 
 	c := newClassifier(t)
 	return &verifier{
 		target:     t,
-		comparer:   &comparer{target: t, inventory: c.inventory, scaled: Scaled(objects), jq: newJQCache()},
+		comparer:   &comparer{target: t, inventory: c.inventory, scaled: Scaled(objects), jq: &jq.Cache{}},
 		classifier: c,
 		recorder:   &recorder{target: t, report: Report{Rendered: len(objects), Thorough: o.Thorough}},
 		lane:       make(chan struct{}, dryRunsAtOnce),

@@ -10,7 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -173,7 +173,7 @@ func (c *Checker) laterObjects(ctx context.Context, scope recovery.Scope) ([]man
 }
 
 // laterCommits reads the history of the plan's reference. It renders nothing of it.
-func (c *Checker) laterCommits(ctx context.Context, scope recovery.Scope, base string) ([]source.LogEntry, bool, error) {
+func (c *Checker) laterCommits(ctx context.Context, scope recovery.Scope, base string) ([]git.LogEntry, bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
 	defer cancel()
 	src := scope.Spec.Source

@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/check/expiry"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
@@ -111,7 +111,7 @@ func secretsOf(plan v1beta1.RecoveryPlanSpec) (all []planSecret) {
 }
 
 // secretDates reads the Secrets of the plan. It skips missing ones, which other checks report.
-func secretDates(ctx context.Context, s *Subject) (dates []verdict.Expiry, verify *source.Verify, unreadable []Finding) {
+func secretDates(ctx context.Context, s *Subject) (dates []verdict.Expiry, verify *git.Verify, unreadable []Finding) {
 	plan := s.scope().Spec
 	for _, named := range secretsOf(plan) {
 		read, err := s.Secret(ctx, s.scope(), named.name, named.field)
@@ -134,7 +134,7 @@ func secretDates(ctx context.Context, s *Subject) (dates []verdict.Expiry, verif
 		if err != nil {
 			return dates, nil, append(unreadable, unlessFault(err)...)
 		}
-		verify = source.VerifyFrom(source.VerifyMode(v.Mode), signers.Data)
+		verify = git.VerifyFrom(git.VerifyMode(v.Mode), signers.Data)
 	}
 	return dates, verify, unreadable
 }
@@ -163,7 +163,7 @@ func inUse(data map[string][]byte, needed []string) map[string][]byte {
 
 // signerDates returns the dates of the allowed signers. Only that of an OpenPGP signature on the commit
 // ends rebuilds. Other keys that have expired are retired, and need no warning.
-func signerDates(verify *source.Verify, signedBy []source.Signature, now time.Time) (found []verdict.Expiry) {
+func signerDates(verify *git.Verify, signedBy []git.Signature, now time.Time) (found []verdict.Expiry) {
 	subject := func(method, key string) string { return fmt.Sprintf("%s key %s in spec.source.verify", method, key) }
 	for _, s := range signedBy {
 		if !s.Expires.IsZero() {
@@ -171,8 +171,8 @@ func signerDates(verify *source.Verify, signedBy []source.Signature, now time.Ti
 		}
 	}
 	for _, key := range verify.Expiring() {
-		signed := slices.ContainsFunc(signedBy, func(s source.Signature) bool { return s.Key == key.Key })
-		if signed && key.Method == source.MethodSSH || !signed && now.Before(key.Expires) {
+		signed := slices.ContainsFunc(signedBy, func(s git.Signature) bool { return s.Key == key.Key })
+		if signed && key.Method == git.MethodSSH || !signed && now.Before(key.Expires) {
 			found = append(found, verdict.Expiry{Subject: subject(key.Method, key.Key), At: key.Expires})
 		}
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/certtest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -52,7 +52,7 @@ func TestExpiring(t *testing.T) {
 	plan.Spec.Failover = &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{SecretRef: &v1beta1.LocalSecretReference{Name: "hook"}}, {SecretRef: &v1beta1.LocalSecretReference{Name: "rotated"}}}}
 	s := &Subject{Checker: &Checker{Access: &access.Access{Reader: reader}}, plan: plan, now: march(2030)}
 	s.Manifests = &rendering.Result{Rendered: &engine.Rendered{
-		SignedBy: []source.Signature{{Method: source.MethodOpenPGP, Key: "ABCD", Expires: march(2031)}},
+		SignedBy: []git.Signature{{Method: git.MethodOpenPGP, Key: "ABCD", Expires: march(2031)}},
 		Cluster:  []template.Source{{Object: &unstructured.Unstructured{Object: map[string]any{"kind": "KubeadmConfig", "spec": map[string]any{"ca": ca(2035)}}}}},
 	}}
 	s.linted = &lint.Report{Expiries: []lint.Expiry{

@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -306,5 +307,5 @@ func sameState(a, b v1beta1.RecoveryPlanSpec, rendered *engine.Rendered) bool {
 			DependencyMirrors: p.DependencyMirrors, Waves: v1beta1.WavePolicy{Optional: p.Waves.Optional},
 		}
 	}
-	return len(rendered.Charts) == 0 && apiequality.Semantic.DeepEqual(asks(a), asks(b))
+	return len(source.Charts(rendered.Pins)) == 0 && apiequality.Semantic.DeepEqual(asks(a), asks(b))
 }

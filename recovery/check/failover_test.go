@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -25,7 +25,7 @@ func TestLossOfTheOldState(t *testing.T) {
 		"another repository":      {func(p *v1beta1.RecoveryPlanSpec) { p.Source.URL = "https://git.example.com/b.git" }, engine.Rendered{}, false},
 		"another branch":          {func(p *v1beta1.RecoveryPlanSpec) { p.Source.Ref.Branch = "b" }, engine.Rendered{}, false},
 		"other bootstrap Secrets": {func(p *v1beta1.RecoveryPlanSpec) { p.BootstrapSecrets = []v1beta1.BootstrapSecret{{Namespace: "b"}} }, engine.Rendered{}, false},
-		"charts":                  {func(*v1beta1.RecoveryPlanSpec) {}, engine.Rendered{Charts: []gitops.ChartPin{{}}}, false},
+		"charts":                  {func(*v1beta1.RecoveryPlanSpec) {}, engine.Rendered{Pins: []source.Pin{{Version: "1.0.0"}}}, false},
 	} {
 		other := *plan.DeepCopy()
 		test.change(&other)

@@ -18,7 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
@@ -28,7 +28,7 @@ import (
 
 // TestFailures separates faults of a plan from errors that only prevented a check.
 func TestFailures(t *testing.T) {
-	ofRendering := func(err error) []Finding { return renderFailure(err, []source.Probed{{URL: "https://own"}}) }
+	ofRendering := func(err error) []Finding { return renderFailure(err, []git.Probed{{URL: "https://own"}}) }
 	dryRun := func(message string) error {
 		return fmt.Errorf("try Cluster dev: %w", apierrors.NewInternalError(errors.New(message)))
 	}
@@ -120,10 +120,10 @@ func TestEveryForecastHasItsStep(t *testing.T) {
 func TestFindings(t *testing.T) {
 	now := time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 	commit := Result{Manifests: &rendering.Result{Rendered: &engine.Rendered{Commit: strings.Repeat("1", 40)}}}
-	remotes := func(r Result, all ...source.Probed) []Finding {
+	remotes := func(r Result, all ...git.Probed) []Finding {
 		return remotesAnswer(t.Context(), &Subject{Result: r, remotes: all})
 	}
-	a, deadA := source.Probed{URL: "https://a", Tip: "11"}, source.Probed{URL: "https://a", Err: errors.New("no route to a")}
+	a, deadA := git.Probed{URL: "https://a", Tip: "11"}, git.Probed{URL: "https://a", Err: errors.New("no route to a")}
 	linted := func(errs, warnings int) []Finding {
 		report := &lint.Report{Findings: slices.Repeat([]lint.Finding{{Severity: lint.Warning}}, warnings)}
 		for i := range errs {
@@ -151,12 +151,12 @@ func TestFindings(t *testing.T) {
 		want  []string // the severity, and a part of the message
 	}{
 		"the repository answers": {remotes(commit, a), nil},
-		"a mirror is dead": {remotes(commit, a, source.Probed{URL: "https://b", Err: errors.New("no route to b")}),
+		"a mirror is dead": {remotes(commit, a, git.Probed{URL: "https://b", Err: errors.New("no route to b")}),
 			[]string{"Warning no route to b; a rebuild would use https://a instead of https://b"}},
-		"the repository is dead, a mirror is not": {remotes(commit, deadA, source.Probed{URL: "https://b", Tip: "11"}),
+		"the repository is dead, a mirror is not": {remotes(commit, deadA, git.Probed{URL: "https://b", Tip: "11"}),
 			[]string{"Warning no route to a; a rebuild would use https://b instead"}},
-		"a mirror is behind":                {remotes(commit, a, source.Probed{URL: "https://b", Tip: "22"}), []string{"Warning mirror https://b is at 22"}},
-		"a mirror need not say where it is": {remotes(commit, a, source.Probed{URL: "https://b"}), nil},
+		"a mirror is behind":                {remotes(commit, a, git.Probed{URL: "https://b", Tip: "22"}), []string{"Warning mirror https://b is at 22"}},
+		"a mirror need not say where it is": {remotes(commit, a, git.Probed{URL: "https://b"}), nil},
 		"all are dead":                      {remotes(Result{}, deadA), []string{"Blocker neither the repository nor a mirror can be read"}},
 		"all are dead, a commit is kept": {remotes(commit, deadA),
 			[]string{"Warning neither the repository nor a mirror can be read; commit 111111111111 is only in the cache: no route"}},

@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -82,8 +82,8 @@ func admitting(ctx context.Context, s *Subject) (remotes []string) {
 // judgeLogin returns the finding for the answer of a repository. Only the refusal of a Secret can block. Without a
 // Secret, an operator may add one that Refloat does not know.
 func judgeLogin(l gitops.Login, answer error, scrub func(string) string) []Finding {
-	_, noRef := errors.AsType[*source.RefNotFoundError](answer)
-	if answer == nil || noRef || errors.Is(answer, source.ErrEmptyRepository) {
+	_, noRef := errors.AsType[*git.RefNotFoundError](answer)
+	if answer == nil || noRef || errors.Is(answer, git.ErrEmptyRepository) {
 		return nil // the server has accepted the credentials
 	}
 	unreachable, _ := errors.AsType[*manifests.UnreachableError](answer)

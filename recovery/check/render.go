@@ -14,7 +14,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -90,7 +91,7 @@ func rendersTwice(ctx context.Context, s *Subject) []Finding {
 }
 
 // renderFailure returns the finding for an error of the rendering, named after the input that failed.
-func renderFailure(err error, remotes []source.Probed) []Finding {
+func renderFailure(err error, remotes []git.Probed) []Finding {
 	f := failure(err)[0]
 	unreachable, _ := errors.AsType[*manifests.UnreachableError](err)
 	switch {
@@ -98,7 +99,7 @@ func renderFailure(err error, remotes []source.Probed) []Finding {
 		f.Check, f.Severity = "Decryption", Blocker
 	case ofChart(err), unreachable != nil && !unreachable.Git():
 		f.Check, f.Severity = "Charts", Blocker
-	case unreachable != nil && slices.ContainsFunc(remotes, func(r source.Probed) bool { return r.URL == unreachable.URL }):
+	case unreachable != nil && slices.ContainsFunc(remotes, func(r git.Probed) bool { return r.URL == unreachable.URL }):
 		f.Check = verdict.CheckGit
 	case unreachable != nil:
 		f.Check = checkSources
@@ -126,16 +127,16 @@ func ofDecryption(err error) bool {
 
 func ofChart(err error) bool {
 	var (
-		invalid *helm.InvalidError
-		missing *helm.NotFoundError
-		changed *helm.DigestError
+		invalid *chart.InvalidError
+		missing *chart.NotFoundError
+		changed *chart.DigestError
 	)
 	return errors.As(err, &invalid) || errors.As(err, &missing) || errors.As(err, &changed)
 }
 
 // serving returns the first remote that answers; nil if none does.
-func serving(remotes []source.Probed) *source.Probed {
-	if i := slices.IndexFunc(remotes, func(r source.Probed) bool { return r.Err == nil }); i >= 0 {
+func serving(remotes []git.Probed) *git.Probed {
+	if i := slices.IndexFunc(remotes, func(r git.Probed) bool { return r.Err == nil }); i >= 0 {
 		return &remotes[i]
 	}
 	return nil
@@ -169,8 +170,8 @@ func remotesAnswer(_ context.Context, s *Subject) (found []Finding) {
 }
 
 // behind returns a warning for each mirror that differs from the first remote that names its commit.
-func behind(remotes []source.Probed) (found []Finding) {
-	var first *source.Probed
+func behind(remotes []git.Probed) (found []Finding) {
+	var first *git.Probed
 	for i := range remotes {
 		r := &remotes[i]
 		switch {

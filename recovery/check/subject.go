@@ -13,7 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/proof"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
@@ -70,7 +70,7 @@ type Subject struct {
 	// not answer. Both decide whether a run falls back to a recovery point.
 	badCommit, silent bool
 	// remotes are the answers of the repository and its mirrors, in this order.
-	remotes []source.Probed
+	remotes []git.Probed
 	// renderErr is why the commit did not render, and unsteady is true if it renders differently each time.
 	renderErr error
 	unsteady  bool

@@ -12,23 +12,22 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
-func aChart(version string) gitops.ChartPin {
-	return gitops.ChartPin{Repository: "https://charts.example.com", Name: "web", Requested: "1.x", Version: version, Digest: "sha256:" + strings.Repeat("a", 64)}
+func aChart(version string) source.Pin {
+	return source.Pin{URL: "https://charts.example.com", Chart: "web", Requested: "1.x", Version: version, Digest: "sha256:" + strings.Repeat("a", 64)}
 }
 
 // TestChartsArePinned takes a run over after its preflight, when the chart repository has a newer
 // version. The rendering uses the pinned charts.
 func TestChartsArePinned(t *testing.T) {
 	w := newWorld(t)
-	w.engine.charts = []gitops.ChartPin{aChart("1.0.0")}
 	w.engine.origin.SignedBy = []string{"signed by ada"}
-	other := gitops.SourcePin{URL: "https://git.example.com/lib.git", Requested: "branch main", Revision: strings.Repeat("b", 40)}
-	w.engine.pinned = []gitops.SourcePin{other, {URL: "oci://quay.io/app", Requested: "tag latest", Revision: aChart("1").Digest, Digest: aChart("1").Digest}}
+	other := source.Pin{URL: "https://git.example.com/lib.git", Requested: "branch main", Revision: strings.Repeat("b", 40)}
+	w.engine.pinned = []source.Pin{aChart("1.0.0"), other, {URL: "oci://quay.io/app", Requested: "tag latest", Revision: aChart("1").Digest, Digest: aChart("1").Digest}}
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "mirror"}, Data: map[string][]byte{"password": []byte("canary-mirror")}}))
 	w.plan(func(p *v1beta1.RecoveryPlan) {
 		p.Spec.DependencyMirrors = []v1beta1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com/quay", SecretRef: &v1beta1.LocalSecretReference{Name: "mirror"}}}
@@ -36,8 +35,8 @@ func TestChartsArePinned(t *testing.T) {
 	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
 	w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
-	if asked := w.engine.asked; len(asked.Charts)+len(asked.Sources) != 0 || len(asked.BootstrapSecrets) != 1 || string(asked.BootstrapSecrets[0].Data["age.key"]) != "canary" || asked.BootstrapSecrets[0].Namespace != "flux-system" {
-		t.Errorf("the preflight asks with charts %v and %d bootstrap Secrets", asked.Charts, len(asked.BootstrapSecrets))
+	if asked := w.engine.asked; len(asked.Pins) != 0 || len(asked.BootstrapSecrets) != 1 || string(asked.BootstrapSecrets[0].Data["age.key"]) != "canary" || asked.BootstrapSecrets[0].Namespace != "flux-system" {
+		t.Errorf("the preflight asks with the pins %v and %d bootstrap Secrets", asked.Pins, len(asked.BootstrapSecrets))
 	}
 	w.replace()
 	w.engine.origin.SignedBy = nil
@@ -47,11 +46,8 @@ func TestChartsArePinned(t *testing.T) {
 		t.Fatalf("failure %+v", run.Status.Failure)
 	}
 	asked := w.engine.asked
-	if !slices.Equal(asked.Charts, []gitops.ChartPin{aChart("1.0.0")}) {
-		t.Errorf("the rendering after a restart asks for %+v", asked.Charts)
-	}
-	if !slices.Equal(asked.Sources, w.engine.pinned) {
-		t.Errorf("the rendering after a restart asks for %+v", asked.Sources)
+	if !slices.Equal(asked.Pins, w.engine.pinned) {
+		t.Errorf("the rendering after a restart asks for %+v", asked.Pins)
 	}
 	if m := asked.Mirrors; len(m) != 1 || string(m[0].Credentials["password"]) != "canary-mirror" || m[0].From != "oci://quay.io" {
 		t.Errorf("%d mirrors", len(m))

@@ -23,9 +23,9 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
-	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -61,7 +61,7 @@ func withoutSecret(name string) func(*world) {
 
 func failing(err error) func(*world) { return func(w *world) { w.engine.renderErr = err } }
 
-func probing(answers ...source.Probed) func(*world) {
+func probing(answers ...git.Probed) func(*world) {
 	return func(w *world) { w.engine.probed = answers }
 }
 
@@ -76,7 +76,7 @@ type breakage struct {
 // breakages returns one way after the other to break a plan, and what refloat check says then.
 func breakages() map[string]breakage {
 	const url = "https://git.example.com/fleet.git"
-	dead := source.Probed{URL: url, Err: errors.New("no route to host")}
+	dead := git.Probed{URL: url, Err: errors.New("no route to host")}
 	return map[string]breakage{
 		"all is well": {status: "True"},
 		"the cluster is there": {world: func(w *world) {
@@ -106,7 +106,7 @@ func breakages() map[string]breakage {
 			failing(&manifests.UnreachableError{URL: url, Reason: "no route to host", Why: manifests.NoAnswer})(w)
 		}, status: "False", found: []string{"Git"}, says: "no route to host"},
 		"Git is dead, the cache has the named commit": {world: probing(dead), status: "True", found: []string{"wGit"}, says: "only in the cache"},
-		"a mirror is dead": {world: probing(source.Probed{URL: url, Tip: "1"}, source.Probed{URL: "mirror", Err: errors.New("refused")}),
+		"a mirror is dead": {world: probing(git.Probed{URL: url, Tip: "1"}, git.Probed{URL: "mirror", Err: errors.New("refused")}),
 			status: "True", found: []string{"wGit"}, says: "refused"},
 		"the branch is gone": {world: failing(engine.InputFault("RepositoryUnusable", errors.New("no branch"))), status: "False", found: []string{"Git"}, says: "no branch"},
 		"another repository is dead": {world: failing(fmt.Errorf("commit x: %w", &manifests.UnreachableError{URL: "https://elsewhere", Why: manifests.NoAnswer})),
@@ -115,7 +115,7 @@ func breakages() map[string]breakage {
 		"a key is missing":   {world: failing(engine.InputFault("StateInvalid", fmt.Errorf("a.yaml: %w", &sops.MissingKeyError{}))), status: "False", found: []string{"Decryption"}, says: "a.yaml"},
 		"a chart repository is dead": {world: failing(engine.InputFault("StateInvalid", fmt.Errorf("a.yaml: %w", &manifests.UnreachableError{Server: "chart repository", URL: "https://charts", Why: manifests.NoAnswer}))),
 			status: "False", found: []string{"Charts"}, says: "https://charts"},
-		"a chart is gone": {world: failing(engine.InputFault("StateInvalid", fmt.Errorf("a.yaml: %w", &helm.NotFoundError{Name: "podinfo"}))),
+		"a chart is gone": {world: failing(engine.InputFault("StateInvalid", fmt.Errorf("a.yaml: %w", &chart.NotFoundError{Name: "podinfo"}))),
 			status: "False", found: []string{"Charts"}, says: "podinfo"},
 		"refloat-helper is missing": {world: failing(engine.InputFault("StateInvalid", fmt.Errorf("a.yaml: %w", &helper.UnavailableError{}))),
 			status: "Unknown", found: []string{"wRendering"}, says: "could not be checked"},

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -252,7 +252,7 @@ func TestLimitAfterDeletion(t *testing.T) {
 		case 1:
 			return engine.InputFault("StateInvalid", errors.New("the chart registry answers 403"))
 		case 2:
-			return engine.InputFault("StateInvalid", fmt.Errorf("chart web takes too much memory: %w", helm.ErrLimit))
+			return engine.InputFault("StateInvalid", fmt.Errorf("chart web takes too much memory: %w", chart.ErrLimit))
 		}
 		return nil
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -20,7 +20,7 @@ type loggingIn struct {
 	*scripted
 	probes  engine.Engine
 	login   gitops.Login
-	planned source.Probed
+	planned git.Probed
 }
 
 func (e loggingIn) Render(ctx context.Context, request engine.RenderRequest) (*engine.Rendered, error) {
@@ -31,11 +31,11 @@ func (e loggingIn) Render(ctx context.Context, request engine.RenderRequest) (*e
 	return r, err
 }
 
-func (e loggingIn) Probe(ctx context.Context, request engine.RenderRequest, each time.Duration) ([]source.Probed, error) {
+func (e loggingIn) Probe(ctx context.Context, request engine.RenderRequest, each time.Duration) ([]git.Probed, error) {
 	if request.Source.URL == e.login.URL {
 		return e.probes.Probe(ctx, request, each)
 	}
-	return []source.Probed{e.planned}, nil
+	return []git.Probed{e.planned}, nil
 }
 
 func TestCheckTriesTheCredentialsOfTheTool(t *testing.T) {
@@ -72,7 +72,7 @@ func TestCheckTriesTheCredentialsOfTheTool(t *testing.T) {
 			}
 			w := newWorld(t)
 			w.configure = func(o *Options) {
-				o.Engine = loggingIn{w.engine, engine.New(engine.Options{}), login, source.Probed{URL: test.planned, Tip: strings.Repeat("a", 40)}}
+				o.Engine = loggingIn{w.engine, engine.New(engine.Options{}), login, git.Probed{URL: test.planned, Tip: strings.Repeat("a", 40)}}
 			}
 			w.replace()
 			w.ready(nil)

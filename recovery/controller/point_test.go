@@ -20,7 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/internal/store"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -49,7 +49,7 @@ func (e realRendering) Render(ctx context.Context, request engine.RenderRequest)
 	return rendered, err
 }
 
-func (e realRendering) Probe(ctx context.Context, request engine.RenderRequest, each time.Duration) ([]source.Probed, error) {
+func (e realRendering) Probe(ctx context.Context, request engine.RenderRequest, each time.Duration) ([]git.Probed, error) {
 	return e.renders.Probe(ctx, request, each)
 }
 

@@ -22,7 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/loss"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -366,11 +366,11 @@ func (o *office) provision(ctx context.Context, c client.WithWatch, object clien
 
 var errGitDown = fmt.Errorf("the repository answered with status 503: %w", manifests.ErrTemporary)
 
-func (o *office) Probe(_ context.Context, request engine.RenderRequest, _ time.Duration) ([]source.Probed, error) {
+func (o *office) Probe(_ context.Context, request engine.RenderRequest, _ time.Duration) ([]git.Probed, error) {
 	if o.gitDown {
-		return []source.Probed{{URL: request.Source.URL, Err: errGitDown}}, nil
+		return []git.Probed{{URL: request.Source.URL, Err: errGitDown}}, nil
 	}
-	return []source.Probed{{URL: request.Source.URL, Tip: o.head().hash()}}, nil
+	return []git.Probed{{URL: request.Source.URL, Tip: o.head().hash()}}, nil
 }
 
 // Render reads a commit from Git or from a point. Git does not change during a run, and the cache has each commit that was pinned.

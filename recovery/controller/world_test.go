@@ -43,6 +43,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
@@ -519,17 +520,16 @@ type scripted struct {
 
 	record func(*unstructured.Unstructured) // changes what a switch applies
 
-	charts []gitops.ChartPin
 	origin report.Origin
 	frozen []gitops.FrozenRelease
-	pinned []gitops.SourcePin
+	pinned []source.Pin
 	asked  engine.RenderRequest // request of the last rendering
 	limits engine.ApplyLimits   // limits of the last apply
 
 	drilled      []drill.Change
 	renderings   int
 	onRender     func(n int) error // called before each rendering, counted from 1
-	probed       []source.Probed   // one remote that answers if nil
+	probed       []git.Probed      // one remote that answers if nil
 	findings     []lint.Finding
 	rehearsal    rehearsal.Result
 	rehearseErr  error
@@ -538,9 +538,9 @@ type scripted struct {
 	panicsOnLint bool
 }
 
-func (s *scripted) Probe(_ context.Context, request engine.RenderRequest, _ time.Duration) ([]source.Probed, error) {
+func (s *scripted) Probe(_ context.Context, request engine.RenderRequest, _ time.Duration) ([]git.Probed, error) {
 	if s.probed == nil {
-		return []source.Probed{{URL: request.Source.URL, Tip: strings.Repeat("a", 40)}}, nil
+		return []git.Probed{{URL: request.Source.URL, Tip: strings.Repeat("a", 40)}}, nil
 	}
 	return s.probed, nil
 }
@@ -575,7 +575,7 @@ func (s *scripted) Render(_ context.Context, request engine.RenderRequest) (*eng
 	r := &engine.Rendered{
 		Commit: gocmp.Or(s.commit, strings.Repeat("a", 40)), Digest: s.digest, ClusterDigest: gocmp.Or(s.clusterDigest, "cluster"), RebuildDigest: s.digest + "/" + gocmp.Or(s.clusterDigest, "cluster"), Waves: 2,
 		ClusterPathDigest: gocmp.Or(s.clusterDigest, "cluster"), Cluster: sources(request.ClusterName),
-		Charts: s.charts, Frozen: s.frozen, Sources: s.pinned, Drilled: s.drilled, Origin: s.origin,
+		Frozen: s.frozen, Pins: s.pinned, Drilled: s.drilled, Origin: s.origin,
 	}
 	for i := range s.objects {
 		u := &unstructured.Unstructured{}

@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
@@ -27,7 +27,7 @@ type ClusterPath struct {
 }
 
 // RenderCluster renders the cluster path. For a drill, it uses the plan's variables and patches for drills.
-func RenderCluster(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options) (*ClusterPath, error) {
+func RenderCluster(ctx context.Context, snapshot *git.Snapshot, request RenderRequest, o gitops.Options) (*ClusterPath, error) {
 	o.Unescape = len(request.Variables) > 0 // the path is a template, not the output of one
 	live, digest, err := renderDirectory(ctx, snapshot, request.ClusterPath, request.variables(request.originalName()), o)
 	if err != nil {
@@ -55,7 +55,7 @@ func RenderCluster(ctx context.Context, snapshot *source.Snapshot, request Rende
 // withRenamed adds the objects of a live cluster that does not have the name in Git, because a drill must share
 // nothing with either.
 func withRenamed(
-	ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, original []template.Source,
+	ctx context.Context, snapshot *git.Snapshot, request RenderRequest, o gitops.Options, original []template.Source,
 ) ([]template.Source, error) {
 	if request.PlannedName == request.ClusterName || request.PlannedName == request.originalName() {
 		return original, nil
@@ -121,10 +121,10 @@ func (r RenderRequest) patch(p v1beta1.DrillPatch, variables map[string]string) 
 
 // renderDirectory renders objects for the management cluster, and returns their digest.
 func renderDirectory(
-	ctx context.Context, snapshot *source.Snapshot, path string, variables map[string]string, o gitops.Options,
+	ctx context.Context, snapshot *git.Snapshot, path string, variables map[string]string, o gitops.Options,
 ) ([]template.Source, string, error) {
 	o.Variables, o.DefaultNamespace, o.PathNamespaces = variables, variables["NAMESPACE"], nil
-	o.Helm.Pins, o.Helm.Frozen = nil, nil // they are those of the workloads
+	o.Sources.Pins = nil // they are those of the workloads
 	result, err := gitops.RenderDirectory(ctx, snapshot, path, variables["CLUSTER_NAME"], o)
 	if err != nil {
 		return nil, "", err

@@ -12,7 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
@@ -29,7 +29,7 @@ func clusterOf(t *testing.T, files map[string]string, plan v1beta1.RecoveryPlanS
 		tree[file] = &fstest.MapFile{Data: []byte(content)}
 	}
 	request := RequestFor(plan, "default", name, "", Access{})
-	rendered, err := RenderCluster(t.Context(), &source.Snapshot{FS: tree}, request, gitops.Options{BootstrapSecrets: secrets})
+	rendered, err := RenderCluster(t.Context(), &git.Snapshot{FS: tree}, request, gitops.Options{BootstrapSecrets: secrets})
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // TestCachesHideNoSource changes a remote file, and deletes a repository whose commit is cached.
@@ -36,11 +37,11 @@ func TestCachesHideNoSource(t *testing.T) {
 	e := New(Options{CacheDir: t.TempDir(), AllowRemoteBases: true})
 	render := func() *Rendered {
 		r, err := e.Render(t.Context(), RenderRequest{
-			Source: v1beta1.GitSource{URL: own.URL("fleet.git")}, Access: Access{Auth: source.Auth{CABundle: own.CA()}},
+			Source: v1beta1.GitSource{URL: own.URL("fleet.git")}, Access: Access{Auth: git.Auth{CABundle: own.CA()}},
 			ClusterPath: "capi", ClusterName: "dev", Namespace: "fleet", StatePaths: []string{"state"}, Confirm: true,
 			BootstrapSecrets: []gitops.BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "lib", Data: map[string][]byte{"ca.crt": server.CA()}}},
 		})
-		if err != nil || len(r.Sources) != 2 {
+		if err != nil || len(r.Pins) != 2 {
 			t.Fatalf("%+v, %v", r, err)
 		}
 		return r
@@ -51,7 +52,7 @@ func TestCachesHideNoSource(t *testing.T) {
 	if len(first.OnlyCached) != 0 || len(second.OnlyCached) != 1 || !strings.Contains(second.OnlyCached[0], "lib.git is only in the cache") {
 		t.Errorf("only cached: first %q, then %q", first.OnlyCached, second.OnlyCached)
 	}
-	if was, is := first.Sources[0], second.Sources[0]; is.URL != files.URL+"/cm.yaml" || is.Requested != gitops.RequestedFile || is.Revision == was.Revision {
+	if was, is := first.Pins[0], second.Pins[0]; is.URL != files.URL+"/cm.yaml" || is.Requested != source.RequestedFile || is.Revision == was.Revision {
 		t.Errorf("the file was %+v, and is %+v", was, is)
 	}
 }
@@ -66,7 +67,7 @@ func TestRenderingHasTheLoginsOfTheTool(t *testing.T) {
 			"spec: {interval: 1m, url: '" + server.URL("fleet.git") + "', secretRef: {name: key}}\n",
 	})
 	request := RenderRequest{
-		Source: v1beta1.GitSource{URL: server.URL("fleet.git")}, Access: Access{Auth: source.Auth{CABundle: server.CA()}},
+		Source: v1beta1.GitSource{URL: server.URL("fleet.git")}, Access: Access{Auth: git.Auth{CABundle: server.CA()}},
 		ClusterPath: "capi", ClusterName: "dev", Namespace: "fleet", StatePaths: []string{"state"},
 		KnownKinds: KnownKinds{{Group: "source.toolkit.fluxcd.io", Kind: "GitRepository"}: true},
 	}

@@ -10,13 +10,13 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // copyOf returns all that reaches a drill of the cluster prod as JSON without quotes, or else the error.
 func copyOf(t *testing.T, clusterPath, workloads string, forDrill map[string]string, overrides ...drill.Override) string {
 	t.Helper()
-	snapshot := &source.Snapshot{FS: fstest.MapFS{
+	snapshot := &git.Snapshot{FS: fstest.MapFS{
 		"cluster/all.yaml": {Data: []byte("{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: '${CLUSTER_NAME}'}}\n" + clusterPath)},
 		"state/all.yaml":   {Data: []byte("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}\n---\n" + workloads)},
 	}}

@@ -21,6 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/packed"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/data"
@@ -52,7 +53,7 @@ type Engine interface {
 	Rehearse(ctx context.Context, rendered *Rendered, present *rest.Config) (*rehearsal.Result, error)
 	// Probe checks what the Git reference points to in the repository and in each mirror. It
 	// downloads nothing.
-	Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]source.Probed, error)
+	Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]git.Probed, error)
 	// Lint checks a rendering of the plan for problems on a cluster that is created now. The report must not be changed.
 	Lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now time.Time) (*lint.Report, error)
 }
@@ -61,12 +62,12 @@ type Engine interface {
 type Rendered struct {
 	Commit     string
 	CommitTime time.Time
-	// Author is as in source.Snapshot.
+	// Author is as in git.Snapshot.
 	Author string
 	// Origin is where the commit came from and who signed it.
 	Origin report.Origin
 	// SignedBy are the verified signatures.
-	SignedBy []source.Signature
+	SignedBy []git.Signature
 	// Digest is for the workload manifests, ClusterDigest for the cluster's.
 	Digest, ClusterDigest string
 	// RebuildDigest is for both as a rebuild renders them, without the changes for a drill.
@@ -81,12 +82,10 @@ type Rendered struct {
 	Units []manifests.Unit
 	// Makers is as in gitops.Result. A drill or a run that suspends definitions does not change it.
 	Makers map[manifests.ID]manifests.Maker
-	// Charts are the charts that were fetched.
-	Charts []gitops.ChartPin
 	// Frozen are releases that would render differently the next time.
 	Frozen []gitops.FrozenRelease
-	// Sources are other repositories and artifacts that were fetched.
-	Sources []gitops.SourcePin
+	// Pins are the charts, other repositories and artifacts that were fetched.
+	Pins []source.Pin
 	// OnlyCached describes the other repositories that only the cache could serve, with Confirm.
 	OnlyCached []string
 	// Logins is as in gitops.Result. It is empty for a recovery point, which has to work without Git.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -25,11 +25,11 @@ func TestFetchOptions(t *testing.T) {
 			Mirrors: []v1beta1.GitMirror{{URL: "ssh://git@mirror.example.com/a.git"}, {URL: "https://other.example.com/a.git"}},
 			Verify:  &v1beta1.GitVerification{Mode: "TagAndCommit"},
 		},
-		Access:    Access{Auth: source.Auth{BearerToken: "main"}, Mirrors: []source.Auth{{SSHIdentity: []byte("key")}, {}}, Verify: source.VerifyFrom("TagAndCommit", nil)},
+		Access:    Access{Auth: git.Auth{BearerToken: "main"}, Mirrors: []git.Auth{{SSHIdentity: []byte("key")}, {}}, Verify: git.VerifyFrom("TagAndCommit", nil)},
 		Namespace: "fleet",
 	}
 	o := fetchOptions(request, "/cache", clock.RealClock{}.Now)
-	if o.Tag != "v1.0.0" || o.Commit != "" || !o.Submodules || o.Verify.Mode != source.VerifyTagAndCommit {
+	if o.Tag != "v1.0.0" || o.Commit != "" || !o.Submodules || o.Verify.Mode != git.VerifyTagAndCommit {
 		t.Errorf("got %+v", o)
 	}
 	if o.CacheDir != "/cache/fleet" {
@@ -45,15 +45,15 @@ func TestFetchOptions(t *testing.T) {
 }
 
 func TestSecretsOfASource(t *testing.T) {
-	v := source.VerifyFrom("", map[string][]byte{"b.asc": []byte("-----BEGIN PGP PUBLIC KEY BLOCK-----\n"), "a": []byte("d ssh-ed25519 A"), "c": []byte("e ssh-ed25519 B")})
-	if v.Mode != source.VerifyCommit || len(v.OpenPGPKeys) != 1 || len(v.SSHAllowedSigners) != 2 || string(v.SSHAllowedSigners[0]) != "d ssh-ed25519 A" {
+	v := git.VerifyFrom("", map[string][]byte{"b.asc": []byte("-----BEGIN PGP PUBLIC KEY BLOCK-----\n"), "a": []byte("d ssh-ed25519 A"), "c": []byte("e ssh-ed25519 B")})
+	if v.Mode != git.VerifyCommit || len(v.OpenPGPKeys) != 1 || len(v.SSHAllowedSigners) != 2 || string(v.SSHAllowedSigners[0]) != "d ssh-ed25519 A" {
 		t.Errorf("got %+v", v)
 	}
 	for address, want := range map[string]string{
 		"http://proxy.example.com:3128\n": "http://me:p%2Fw@proxy.example.com:3128", "socks5://p:1080": "socks5://me:p%2Fw@p:1080",
 		"": "", "proxy.example.com": "", "http://%zz": "",
 	} {
-		got, ok := source.ProxyFrom(map[string][]byte{"address": []byte(address), "username": []byte("me"), "password": []byte("p/w")})
+		got, ok := git.ProxyFrom(map[string][]byte{"address": []byte(address), "username": []byte("me"), "password": []byte("p/w")})
 		if got != want || ok != (want != "") {
 			t.Errorf("%q: got %q %t, want %q", address, got, ok, want)
 		}
@@ -63,7 +63,7 @@ func TestSecretsOfASource(t *testing.T) {
 // TestRenderReportsTheOrigin fetches from a mirror, and then works without any remote.
 func TestRenderReportsTheOrigin(t *testing.T) {
 	repository := filepath.Join(t.TempDir(), "fleet")
-	git := func(args ...string) {
+	run := func(args ...string) {
 		cmd := exec.Command("git", append([]string{"-C", repository, "-c", "user.name=a", "-c", "user.email=a@example.com"}, args...)...)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("git %v: %v\n%s", args, err, out)
@@ -81,9 +81,9 @@ func TestRenderReportsTheOrigin(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	git("init", "-q", "-b", "main")
-	git("add", "-A")
-	git("commit", "-q", "-m", "one")
+	run("init", "-q", "-b", "main")
+	run("add", "-A")
+	run("commit", "-q", "-m", "one")
 
 	now := clocktesting.NewFakeClock(time.Now())
 	engine := New(Options{CacheDir: t.TempDir(), Clock: now})
@@ -122,7 +122,7 @@ func TestRenderReportsTheOrigin(t *testing.T) {
 		t.Errorf("another namespace: %v", err)
 	}
 	// A missing signature is a Fault, because a retry cannot succeed.
-	request.Namespace, request.Access.Verify = "fleet", &source.Verify{Mode: source.VerifyCommit, SSHAllowedSigners: [][]byte{
+	request.Namespace, request.Access.Verify = "fleet", &git.Verify{Mode: git.VerifyCommit, SSHAllowedSigners: [][]byte{
 		[]byte("d ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ9C4M8WbU1FwKGQ3eXy6nPMmzBwHnEVTmJwQqZ3vJkA"),
 	}}
 	_, err = engine.Render(t.Context(), request)

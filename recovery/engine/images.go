@@ -7,6 +7,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // Images returns the input for a check of the images.
@@ -43,13 +45,13 @@ func (r *Rendered) Scrub(message string) string {
 
 // ImageMirrors returns the lookup of image repositories in the OCI mirrors of a plan. It ignores a
 // mirror that is not valid.
-func ImageMirrors(mirrors []gitops.Mirror) func(repository string) (images.Copy, bool) {
+func ImageMirrors(mirrors source.Mirrors) func(repository string) (images.Copy, bool) {
 	return func(repository string) (images.Copy, bool) {
-		ref, ok := gitops.Mirrored("oci://"+repository, mirrors)
+		ref, err := mirrors.Redirect(chart.Ref{Repository: "oci://" + repository})
 		a := ref.Auth
 		return images.Copy{
 			Repository: strings.TrimPrefix(ref.Repository, "oci://"), PlainHTTP: ref.PlainHTTP,
 			Username: a.Username, Password: a.Password, Token: a.BearerToken, CA: a.CABundle, Certificate: a.ClientCert, Key: a.ClientKey,
-		}, ok
+		}, err == nil && ref.Original != ""
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/packed"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 const (
@@ -26,15 +26,15 @@ func newKeeping(most int) *memo.Cache[sharedKey, *gitops.Kept] {
 }
 
 // keyOfKept leaves out the commit and the pins, because gitops.Kept compares what they lead to.
-func keyOfKept(request RenderRequest, s *source.Snapshot, kubernetes string) (sharedKey, error) {
-	request.Charts, request.Sources, request.Ref, request.Confirm, request.Record = nil, nil, "", false, false
+func keyOfKept(request RenderRequest, s *git.Snapshot, kubernetes string) (sharedKey, error) {
+	request.Pins, request.Ref, request.Confirm, request.Record = nil, "", false, false
 	return inputsOf(request, fmt.Sprintf("%q %q %q %q %d", s.Ref, s.URL, s.Origin, s.Aliases, len(s.SignedBy)), kubernetes)
 }
 
 // expandOrReuse renders the workload manifests, unless a kept rendering has the same inputs. A check renders
 // until two results were equal. A replay always renders, because it has to show that a point is complete.
 func (e *engine) expandOrReuse(
-	ctx context.Context, snapshot *source.Snapshot, request RenderRequest, kubernetes string,
+	ctx context.Context, snapshot *git.Snapshot, request RenderRequest, kubernetes string,
 ) (*gitops.Result, error) {
 	options := func() gitops.Options { return e.expandOptions(request, kubernetes, request.newInputs()) }
 	if request.Replay != nil || len(request.Frozen) > 0 {

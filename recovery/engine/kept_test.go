@@ -19,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // night has a plan whose workloads depend on each kind of input.
@@ -53,22 +54,22 @@ spec: {prune: true, interval: 1h, sourceRef: {kind: OCIRepository, name: artifac
 
 func newNight(t *testing.T) *night {
 	n := &night{T: t, engine: New(Options{CacheDir: t.TempDir(), AllowRemoteBases: true}).(*engine), own: gittest.NewRepo(t), lib: gittest.NewRepo(t), charts: charttest.New(t)}
-	git := gittest.NewServer(t, map[string]*gittest.Repo{"own.git": n.own, "lib.git": n.lib})
+	server := gittest.NewServer(t, map[string]*gittest.Repo{"own.git": n.own, "lib.git": n.lib})
 	n.chart("1.0.0", "kubernetes: {{ .Capabilities.KubeVersion }}")
 	n.artifact("artifact")
 	n.lib.Commit(map[string]string{"a.yaml": configMap("lib") + "data:\n  value: ${value}\n"})
 	n.own.Commit(map[string]string{
 		"cluster/a.yaml":           "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: a}\nspec: {topology: {version: '${VERSION}'}}\n",
 		"state/kustomization.yaml": fmt.Sprintf("resources: [all.yaml]\nhelmCharts: [{name: web, releaseName: a, version: 1.x, repo: %q}]\n", n.charts.Repository()),
-		"state/all.yaml":           fmt.Sprintf(nightState, git.URL("lib.git"), "oci://"+n.charts.Host()+"/artifact"),
+		"state/all.yaml":           fmt.Sprintf(nightState, server.URL("lib.git"), "oci://"+n.charts.Host()+"/artifact"),
 		"other/a.yaml":             configMap("other"),
 	})
 	n.request = RenderRequest{
-		Source: v1beta1.GitSource{URL: git.URL("own.git")}, Access: Access{Auth: source.Auth{CABundle: git.CA()}}, Record: true,
+		Source: v1beta1.GitSource{URL: server.URL("own.git")}, Access: Access{Auth: git.Auth{CABundle: server.CA()}}, Record: true,
 		ClusterPath: "cluster", ClusterName: "a", Namespace: "default", StatePaths: []string{"state"}, Variables: map[string]string{"VERSION": "v1.36.3"},
 		BootstrapSecrets: []gitops.BootstrapSecret{
 			{Kind: "Secret", Namespace: "default", Name: "values", Data: map[string][]byte{"value": []byte("a")}},
-			{Kind: "Secret", Namespace: "default", Name: "lib", Data: map[string][]byte{"ca.crt": git.CA()}},
+			{Kind: "Secret", Namespace: "default", Name: "lib", Data: map[string][]byte{"ca.crt": server.CA()}},
 		},
 	}
 	return n
@@ -103,16 +104,16 @@ func TestRunReusesTheEvaluation(t *testing.T) {
 	n := newNight(t)
 	n.request.Confirm, n.request.Record = true, false
 	first := n.render()
-	n.request.Commit, n.request.Ref, n.request.Charts, n.request.Sources = first.Commit, first.Origin.Ref, first.Charts, first.Sources
+	n.request.Commit, n.request.Ref, n.request.Pins = first.Commit, first.Origin.Ref, first.Pins
 	evening := n.render()
 	if reused(first, evening) {
 		t.Error("the evaluation compared a rendering with itself")
 	}
 	pinned := n.request
-	n.request.Commit, n.request.Ref, n.request.Charts, n.request.Sources, n.request.Confirm, n.request.Record = "", "", nil, nil, false, true
+	n.request.Commit, n.request.Ref, n.request.Pins, n.request.Confirm, n.request.Record = "", "", nil, false, true
 	morning := n.render()
-	if !reused(evening, morning) || len(morning.Charts) != 1 || len(morning.Sources) != 2 {
-		t.Fatalf("reused: %t, with %v and %v", reused(evening, morning), morning.Charts, morning.Sources)
+	if !reused(evening, morning) || len(morning.Pins) != 3 {
+		t.Fatalf("reused: %t, with %v", reused(evening, morning), morning.Pins)
 	}
 	if diff := cmp.Diff([]any{first.State, first.Units, first.Warnings, first.Digest}, []any{morning.State, morning.Units, morning.Warnings, morning.Digest}); diff != "" {
 		t.Error(diff)
@@ -161,11 +162,11 @@ func TestKeptRenderingHidesNoSource(t *testing.T) {
 	evening := n.render()
 	n.chart("1.1.0", "new: version")
 	n.render()
-	n.request.Charts = evening.Charts
+	n.request.Pins = source.Charts(evening.Pins)
 	if n.render().Digest != evening.Digest {
 		t.Error("the pin of the chart was ignored")
 	}
-	n.request.Charts = nil
+	n.request.Pins = nil
 	n.charts.Answer(http.StatusForbidden)
 	if _, err := n.engine.Render(t.Context(), n.request); err == nil {
 		t.Error("the server refuses the chart, and that is no error")
@@ -295,7 +296,7 @@ func TestEachFieldIsInTheKey(t *testing.T) {
 		"BootstrapSecretNamespaces", "Drill", "Suspension", "Data", "DrillSecrets", // they are used after the expansion
 	}
 	seen := map[sharedKey]bool{}
-	isNew := func(r RenderRequest, s source.Snapshot) bool {
+	isNew := func(r RenderRequest, s git.Snapshot) bool {
 		key, err := keyOfKept(r, &s, "")
 		if err != nil {
 			t.Fatal(err)
@@ -303,17 +304,17 @@ func TestEachFieldIsInTheKey(t *testing.T) {
 		defer func() { seen[key] = true }()
 		return !seen[key]
 	}
-	isNew(RenderRequest{}, source.Snapshot{})
+	isNew(RenderRequest{}, git.Snapshot{})
 	for field := range reflect.TypeFor[RenderRequest]().Fields() {
 		var r RenderRequest
 		if slices.Contains(others, field.Name) {
 			continue
 		}
-		if fill(t, reflect.ValueOf(&r).Elem().FieldByIndex(field.Index)); !isNew(r, source.Snapshot{}) {
+		if fill(t, reflect.ValueOf(&r).Elem().FieldByIndex(field.Index)); !isNew(r, git.Snapshot{}) {
 			t.Errorf("%s is not in the key", field.Name)
 		}
 	}
-	for _, s := range []source.Snapshot{{Ref: "a"}, {URL: "a"}, {Origin: "a"}, {Aliases: []string{"a"}}, {SignedBy: make([]source.Signature, 1)}} {
+	for _, s := range []git.Snapshot{{Ref: "a"}, {URL: "a"}, {Origin: "a"}, {Aliases: []string{"a"}}, {SignedBy: make([]git.Signature, 1)}} {
 		if !isNew(RenderRequest{}, s) {
 			t.Errorf("%+v is not in the key", s)
 		}

@@ -24,12 +24,12 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/packed"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
@@ -69,7 +69,7 @@ func New(o Options) Engine {
 		Options:  o,
 		shared:   newSharing(),
 		kept:     newKeeping(mostKept),
-		git:      source.NewMemory(),
+		git:      git.NewMemory(),
 		pool:     packed.NewPool(),
 		verdicts: newVerdicts(),
 	}
@@ -79,7 +79,7 @@ type engine struct {
 	Options
 	shared *sharing
 	kept   *memo.Cache[sharedKey, *gitops.Kept]
-	git    *source.Memory
+	git    *git.Memory
 	pool   *packed.Pool
 	verdicts
 }
@@ -92,7 +92,7 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 	src := request.Source
 	o := e.fetchOptions(request)
 	o.Inputs = request.newInputs()
-	snapshot, err := source.Fetch(ctx, o)
+	snapshot, err := git.Fetch(ctx, o)
 	var unreachable *manifests.UnreachableError
 	if errors.As(err, &unreachable) && strings.HasPrefix(src.URL, "file:") && len(src.Mirrors) == 0 {
 		// A missing local directory does not reappear by itself.
@@ -109,7 +109,7 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 	return r, nil
 }
 
-func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, read *inputs.Set) (*Rendered, error) {
+func (e *engine) render(ctx context.Context, snapshot *git.Snapshot, request RenderRequest, read *inputs.Set) (*Rendered, error) {
 	src, at := request.Source, fmt.Sprintf("commit %.12s: ", snapshot.Commit)
 	options := e.expandOptions(request, "", read)
 	cluster, err := RenderCluster(ctx, snapshot, request, options)
@@ -162,7 +162,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		Origin: originOf(snapshot), SignedBy: snapshot.SignedBy, given: request.BootstrapSecrets,
 		Digest: state.Digest, ClusterDigest: digest, ClusterPathDigest: cluster.digest,
 		Cluster: made, Live: cluster.Live, Directories: directories,
-		State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
+		State: state.Objects, Units: state.Units, Frozen: state.Frozen, Pins: state.Pins,
 		Waves: graph.waves, BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
 		Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
 		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: suspended, Makers: expanded.Makers,
@@ -175,7 +175,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	fromMirror := len(request.Mirrors) > 0 || len(src.Mirrors) > 0 && snapshot.From != snapshot.URL
 	r.forDrill, r.fromCopy = request.Drill != nil, r.Replayed || fromMirror
 	r.Warnings = slices.Concat(
-		pastPromotionInRun(src, state.Sources, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub),
+		pastPromotionInRun(src, state.Pins, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub),
 		snapshot.Warnings, manifests.Lines(state.Warnings), graph.warnings,
 	)
 	r.configure(snapshot)
@@ -189,7 +189,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 }
 
 // configure reads the findings that the repository ignores. A rebuild does not depend on that file.
-func (r *Rendered) configure(snapshot *source.Snapshot) {
+func (r *Rendered) configure(snapshot *git.Snapshot) {
 	config, err := repoconfig.Read(snapshot.FS)
 	r.ignore = config.Ignore
 	if err != nil {
@@ -215,7 +215,7 @@ func unreadOf(expanded *gitops.Result) (unread []manifests.Problem) {
 }
 
 // expand renders the workload manifests, unless another run already did.
-func (e *engine) expand(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, kubernetes string) (*gitops.Result, error) {
+func (e *engine) expand(ctx context.Context, snapshot *git.Snapshot, request RenderRequest, kubernetes string) (*gitops.Result, error) {
 	of, err := inputsOf(request, snapshot.Commit, kubernetes)
 	if err != nil {
 		return nil, err
@@ -228,7 +228,7 @@ func (e *engine) expand(ctx context.Context, snapshot *source.Snapshot, request 
 // renderDirectories renders the directories of a failover's switch. The digest also covers the cluster's
 // manifests.
 func renderDirectories(
-	ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, digest string,
+	ctx context.Context, snapshot *git.Snapshot, request RenderRequest, o gitops.Options, digest string,
 ) (map[string][]template.Source, string, error) {
 	if len(request.Directories) == 0 {
 		return nil, digest, nil
@@ -248,14 +248,12 @@ func renderDirectories(
 
 // expandOptions returns what is known about the cluster before the workloads are applied.
 func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *inputs.Set) gitops.Options {
-	helm := gitops.ChartOptions{
-		Mirrors: request.Mirrors, Pins: request.Charts, Frozen: request.Frozen, KubeVersion: kubernetes, Offline: e.Offline,
-	}
+	own := e.fetchOptions(request)
+	sources := source.Options{GitCacheDir: own.CacheDir, Own: own, Mirrors: request.Mirrors, Pins: request.Pins, Confirm: request.Confirm}
 	if e.CacheDir != "" {
 		// Namespace names contain no dot, so this path is not a namespace's commit cache.
-		helm.CacheDir = filepath.Join(e.CacheDir, "charts.cache", request.Namespace)
+		sources.ChartCacheDir = filepath.Join(e.CacheDir, "charts.cache", request.Namespace)
 	}
-	own := e.fetchOptions(request)
 	var screen *gitops.Screen
 	mode := gitops.Strict
 	switch {
@@ -265,12 +263,9 @@ func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *i
 		mode = gitops.Partial
 	}
 	return gitops.Options{
-		Helm: helm, Mode: mode, Screen: screen, PathValues: request.PathValues,
-		Remotes: &gitops.RemoteOptions{
-			CacheDir: own.CacheDir, Own: own, Pins: request.Sources, Confirm: request.Confirm, Now: own.Now,
-		},
-		Options:          render.Options{AllowRemoteBases: e.AllowRemoteBases, PathNamespaces: request.PathNamespaces, Inputs: read},
-		Repository:       flux.Repository{URLs: knownAs(request.Source)},
+		Sources: sources, Frozen: request.Frozen, KubeVersion: kubernetes, Mode: mode, Screen: screen, PathValues: request.PathValues,
+		Options:          render.Options{AllowRemoteBases: e.AllowRemoteBases, Offline: e.Offline, PathNamespaces: request.PathNamespaces, Inputs: read},
+		Repository:       source.Repository{URLs: knownAs(request.Source)},
 		BootstrapSecrets: request.BootstrapSecrets,
 		Optional:         request.Optional,
 		ArgoCD:           request.ArgoCD,

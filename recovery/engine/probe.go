@@ -10,14 +10,14 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Probe implements Engine.
-func (e *engine) Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]source.Probed, error) {
-	answers, err := source.Probe(ctx, e.fetchOptions(request), each)
+func (e *engine) Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]git.Probed, error) {
+	answers, err := git.Probe(ctx, e.fetchOptions(request), each)
 	if err != nil {
 		return nil, InputFault(v1beta1.ReasonRepositoryUnusable, err)
 	}
@@ -58,10 +58,10 @@ func (e *engine) lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now tim
 	return report, nil
 }
 
-// LogOfRef returns the commits that the reference of a source has now, and base has not; see source.Log.
-func LogOfRef(ctx context.Context, src v1beta1.GitSource, access Access, base string) ([]source.LogEntry, bool, error) {
+// LogOfRef returns the commits that the reference of a source has now, and base has not; see git.Log.
+func LogOfRef(ctx context.Context, src v1beta1.GitSource, access Access, base string) ([]git.LogEntry, bool, error) {
 	const each = 10 * time.Second
-	answers, err := source.Probe(ctx, fetchOptions(RenderRequest{Source: src, Access: access}, "", time.Now), each)
+	answers, err := git.Probe(ctx, fetchOptions(RenderRequest{Source: src, Access: access}, "", time.Now), each)
 	for _, answer := range answers {
 		if err = answer.Err; err == nil {
 			src.Ref = v1beta1.GitRef{Commit: cmp.Or(answer.Tip, src.Ref.Commit)}

@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/certtest"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 func TestLintSeesDatesOfBootstrapSecrets(t *testing.T) {
@@ -29,7 +29,7 @@ func TestLintSeesDatesOfBootstrapSecrets(t *testing.T) {
 	}}
 	e := New(Options{CacheDir: t.TempDir()})
 	rendered, err := e.Render(t.Context(), RenderRequest{
-		Source: v1beta1.GitSource{URL: server.URL("fleet.git")}, Access: Access{Auth: source.Auth{CABundle: server.CA()}},
+		Source: v1beta1.GitSource{URL: server.URL("fleet.git")}, Access: Access{Auth: git.Auth{CABundle: server.CA()}},
 		ClusterPath: "capi", ClusterName: "dev", Namespace: "fleet", StatePaths: []string{"state"},
 		BootstrapSecrets: []gitops.BootstrapSecret{secret.Expandable()},
 	})

@@ -12,20 +12,20 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
-// Log returns the commits that the commit of a source adds to base; see source.Log.
-func Log(ctx context.Context, src v1beta1.GitSource, access Access, base string) ([]source.LogEntry, bool, error) {
-	return source.Log(ctx, fetchOptions(RenderRequest{Source: src, Access: access}, "", time.Now), base)
+// Log returns the commits that the commit of a source adds to base; see git.Log.
+func Log(ctx context.Context, src v1beta1.GitSource, access Access, base string) ([]git.LogEntry, bool, error) {
+	return git.Log(ctx, fetchOptions(RenderRequest{Source: src, Access: access}, "", time.Now), base)
 }
 
 // IsRepository reports whether a URL is that of the source or of one of its mirrors.
 func IsRepository(src v1beta1.GitSource, url string) bool {
-	return slices.ContainsFunc(knownAs(src), func(known string) bool { return flux.CanonicalURL(known) == flux.CanonicalURL(url) })
+	return slices.ContainsFunc(knownAs(src), func(known string) bool { return source.CanonicalURL(known) == source.CanonicalURL(url) })
 }
 
 // pastPromotion warns if Flux or Argo CD in the cluster can deploy commits that were not promoted.
@@ -51,9 +51,9 @@ func pastPromotion(src v1beta1.GitSource, objects []manifests.Object, scrub func
 
 // pastPromotionInRun warns if the run itself reads another commit of the repository, by a name that
 // can move after the promotion. A hash is part of the commit that was verified.
-func pastPromotionInRun(src v1beta1.GitSource, read []gitops.SourcePin, scrub func(string) string) (warnings []string) {
+func pastPromotionInRun(src v1beta1.GitSource, read []source.Pin, scrub func(string) string) (warnings []string) {
 	for _, pin := range read {
-		if src.PromotedFrom == nil || !IsRepository(src, pin.URL) {
+		if src.PromotedFrom == nil || pin.Version != "" || !IsRepository(src, pin.URL) {
 			continue
 		}
 		if pin.Revision != src.Ref.Commit && !strings.HasPrefix(pin.Requested, "commit ") {

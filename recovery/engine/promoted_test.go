@@ -10,7 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 func TestPastPromotion(t *testing.T) {
@@ -51,14 +51,14 @@ func TestPastPromotion(t *testing.T) {
 
 func TestPastPromotionInRun(t *testing.T) {
 	const url = "git.example.com:fleet.git" // a pin has no user
-	for pin, warns := range map[gitops.SourcePin]bool{
+	for pin, warns := range map[source.Pin]bool{
 		{URL: url, Requested: "tag v1", Revision: "b"}:                                 true,
 		{URL: url, Requested: "semver 1.x", Revision: "b"}:                             true,
 		{URL: url, Requested: "tag v1", Revision: "a"}:                                 false,
 		{URL: url, Requested: "commit b", Revision: "b"}:                               false,
 		{URL: "https://git.example.com/other.git", Requested: "tag v1", Revision: "b"}: false,
 	} {
-		src, read := v1beta1.GitSource{URL: "git@" + url, Ref: v1beta1.GitRef{Commit: "a"}}, []gitops.SourcePin{pin}
+		src, read := v1beta1.GitSource{URL: "git@" + url, Ref: v1beta1.GitRef{Commit: "a"}}, []source.Pin{pin}
 		if got := pastPromotionInRun(src, read, strings.Clone); got != nil {
 			t.Errorf("a plan without promotedFrom has the warning %q", got)
 		}

@@ -57,7 +57,7 @@ func TestReplayNeedsNoServer(t *testing.T) {
 	files.Close()
 	git.Instead(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { t.Errorf("the replay requested %s", r.URL) }))
 
-	request.Commit, request.Ref, request.Charts, request.Sources = first.Commit, first.Origin.Ref, first.Charts, first.Sources
+	request.Commit, request.Ref, request.Pins = first.Commit, first.Origin.Ref, first.Pins
 	second, err := render()
 	if err != nil || second.RebuildDigest != first.RebuildDigest || second.Author != first.Author || first.Author == "" {
 		t.Fatalf("got %+v, %v; want %+v", second, err, first)

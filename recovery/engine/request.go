@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -50,13 +51,12 @@ type RenderRequest struct {
 	Optional []manifests.Pattern
 	// BootstrapSecrets can contain values and keys for HelmReleases and similar definitions.
 	BootstrapSecrets []gitops.BootstrapSecret
-	// Mirrors replace addresses in the manifests, and Charts are pinned charts.
-	Mirrors []gitops.Mirror
-	Charts  []gitops.ChartPin
+	// Mirrors replace addresses in the manifests.
+	Mirrors source.Mirrors
 	// Frozen are releases of the pinned commit that are not rendered again.
 	Frozen []gitops.FrozenRelease
-	// Sources are other repositories and artifacts that are pinned.
-	Sources []gitops.SourcePin
+	// Pins are the charts, other repositories and artifacts that are pinned.
+	Pins []source.Pin
 	// Confirm also asks the other repositories whose commit is in the cache. It reuses a kept rendering only if that
 	// is known to be the same each time.
 	Confirm bool
@@ -64,7 +64,7 @@ type RenderRequest struct {
 	OnlyForLint bool
 	// Record keeps what the rendering reads, for Rendered.Inputs.
 	Record bool
-	// Replay replaces the network. It needs Commit, Charts and Sources. ReplayName identifies it.
+	// Replay replaces the network. It needs Commit and Pins. ReplayName identifies it.
 	Replay     *inputs.Content
 	ReplayName string
 	// Drill is the drill profile to apply; nil for none.

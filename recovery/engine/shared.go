@@ -44,7 +44,7 @@ func inputsOf(request RenderRequest, commit, kubernetes string) (sharedKey, erro
 	text, err := json.Marshal([]any{
 		commit, kubernetes, request.Namespace, request.Source, request.Access, request.StatePaths, request.PathNamespaces,
 		request.PathValues, kinds, request.ArgoCD, request.Optional, request.BootstrapSecrets, request.Mirrors,
-		request.Charts, request.Frozen, request.Sources, request.Confirm, request.Ref, request.OnlyForLint, request.Record,
+		request.Pins, request.Frozen, request.Confirm, request.Ref, request.OnlyForLint, request.Record,
 		request.ReplayName,
 	})
 	if err != nil {

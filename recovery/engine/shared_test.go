@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 // TestSharedState checks ten runs that need the same rendering at the same time.
@@ -101,7 +102,7 @@ func TestInputs(t *testing.T) {
 		"access":           func(r *RenderRequest) { r.Access.Auth.Password = "b" },
 		"kind":             func(r *RenderRequest) { r.KnownKinds = KnownKinds{{Group: "example.com", Kind: "App"}: true} },
 		"confirmation":     func(r *RenderRequest) { r.Confirm = true },
-		"pin":              func(r *RenderRequest) { r.Charts = []gitops.ChartPin{{Name: "app"}} },
+		"pin":              func(r *RenderRequest) { r.Pins = []source.Pin{{Chart: "app"}} },
 	} {
 		if same == of(change) {
 			t.Errorf("another %s makes no difference", name)

@@ -9,6 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // TestEngineFetchesOtherSources renders a plan whose manifests are in two repositories on a
@@ -29,7 +30,7 @@ func TestEngineFetchesOtherSources(t *testing.T) {
 	})
 	request := RenderRequest{
 		Source:      v1beta1.GitSource{URL: server.URL("fleet.git")},
-		Access:      Access{Auth: source.Auth{Username: "reader", Password: "canary", CABundle: server.CA()}},
+		Access:      Access{Auth: git.Auth{Username: "reader", Password: "canary", CABundle: server.CA()}},
 		ClusterPath: "capi", ClusterName: "dev", Namespace: "fleet", StatePaths: []string{"state"},
 		BootstrapSecrets: []gitops.BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "lib", Data: map[string][]byte{
 			"username": []byte("reader"), "password": []byte("canary"), "ca.crt": server.CA()}}},
@@ -40,9 +41,9 @@ func TestEngineFetchesOtherSources(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []gitops.SourcePin{{URL: server.URL("lib.git"), Requested: "branch main", Revision: commit}}
-	if !slices.Equal(first.Sources, want) || len(first.State) != 1 {
-		t.Fatalf("sources %+v, %d objects", first.Sources, len(first.State))
+	want := []source.Pin{{URL: server.URL("lib.git"), Requested: "branch main", Revision: commit}}
+	if !slices.Equal(first.Pins, want) || len(first.State) != 1 {
+		t.Fatalf("sources %+v, %d objects", first.Pins, len(first.State))
 	}
 	packs, err := filepath.Glob(filepath.Join(cache, "fleet", "*", commit+".pack"))
 	if err != nil || len(packs) != 1 {
@@ -50,12 +51,12 @@ func TestEngineFetchesOtherSources(t *testing.T) {
 	}
 	lib.Commit(map[string]string{"deploy/cm.yaml": configMap + "data: {a: b}\n"})
 	server.Hang() // from here on, everything comes from the cache
-	request.Commit, request.Sources = first.Commit, first.Sources
+	request.Commit, request.Pins = first.Commit, first.Pins
 	again, err := e.Render(t.Context(), request)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if again.Digest != first.Digest || !slices.Equal(again.Sources, want) {
-		t.Errorf("digest %s, want %s; sources %+v", again.Digest, first.Digest, again.Sources)
+	if again.Digest != first.Digest || !slices.Equal(again.Pins, want) {
+		t.Errorf("digest %s, want %s; sources %+v", again.Digest, first.Digest, again.Pins)
 	}
 }

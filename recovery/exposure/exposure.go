@@ -10,7 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -33,8 +33,8 @@ type Facts struct {
 	// Later are the objects of later points that hold Secrets, as far as they could be read.
 	Later    []manifests.ID
 	LaterErr error
-	// Commits, Continues and CommitsErr are the results of source.Log.
-	Commits    []source.LogEntry
+	// Commits, Continues and CommitsErr are the results of git.Log.
+	Commits    []git.LogEntry
 	Continues  bool
 	CommitsErr error
 }

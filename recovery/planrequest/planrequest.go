@@ -23,7 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/forwarder"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/loss"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
@@ -66,8 +66,8 @@ type Answer struct {
 	Verification *report.Verification `json:"verification,omitempty"`
 	Snapshots    point.Snapshots      `json:"snapshots,omitzero"`
 	// Added are the commits that a promotion adds. Forward is true if they build on that of the plan.
-	Added   []source.LogEntry `json:"added,omitempty"`
-	Forward bool              `json:"forward,omitempty"`
+	Added   []git.LogEntry `json:"added,omitempty"`
+	Forward bool           `json:"forward,omitempty"`
 }
 
 // Limit returns how long the controller may take for a request, from its creation.

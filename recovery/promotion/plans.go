@@ -16,7 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -76,7 +76,7 @@ func At(plan *v1beta1.RecoveryPlan, commit string) *v1beta1.RecoveryPlan {
 // The first promotion has no list.
 func Log(
 	ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, commit string,
-) (added []source.LogEntry, forward bool, err error) {
+) (added []git.LogEntry, forward bool, err error) {
 	if plan.Spec.Source.AwaitsPromotion() {
 		return nil, true, nil
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // Exposure is what an attacker could read and change since a time.
@@ -13,7 +13,7 @@ type Exposure struct {
 	// Secrets are those that the compromised cluster could read.
 	Secrets []ExposedSecret `json:"secrets"`
 	// Commits are those that the plan's reference has in addition to the recovery point, the newest first.
-	Commits []source.LogEntry `json:"commits,omitempty"`
+	Commits []git.LogEntry `json:"commits,omitempty"`
 	// Incomplete says what the lists lack.
 	Incomplete []string `json:"incomplete,omitempty"`
 }

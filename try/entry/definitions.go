@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 const fluxGroup = "kustomize.toolkit.fluxcd.io"
@@ -153,7 +154,7 @@ func (s *scanner) aliases(remotes []string) (found []string) {
 	}
 	addresses := slices.DeleteFunc(slices.Sorted(maps.Keys(r.paths)), func(a string) bool { return !remote.MatchString(a) })
 	among := func(address string, part func(string) string) bool {
-		return slices.ContainsFunc(remotes, func(own string) bool { return part(flux.CanonicalURL(own)) == part(flux.CanonicalURL(address)) })
+		return slices.ContainsFunc(remotes, func(own string) bool { return part(source.CanonicalURL(own)) == part(source.CanonicalURL(address)) })
 	}
 	named := slices.ContainsFunc(addresses, func(a string) bool { return among(a, path.Clean) })
 	for _, address := range addresses {
@@ -172,7 +173,7 @@ func (v *Survey) Unsure(address string, remotes []string) bool {
 		return false
 	}
 	same := func(own string) bool {
-		return path.Base(flux.CanonicalURL(own)) == path.Base(flux.CanonicalURL(address))
+		return path.Base(source.CanonicalURL(own)) == path.Base(source.CanonicalURL(address))
 	}
 	return slices.ContainsFunc(remotes, remote.MatchString) && !slices.ContainsFunc(remotes, same)
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -55,7 +55,7 @@ type Result struct {
 }
 
 // Check renders the paths and applies the rules.
-func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []string, options gitops.Options) (Result, error) {
+func (l Linter) Check(ctx context.Context, snapshot *git.Snapshot, paths []string, options gitops.Options) (Result, error) {
 	var out Result
 	in, err := out.input(ctx, snapshot, paths, options)
 	if err != nil {
@@ -93,7 +93,7 @@ func (l Linter) sources(options gitops.Options) lint.Sources {
 		objects = l.Cluster.Sources()
 	}
 	out := engine.LintSources(l.Plan.DependencyMirrors, objects)
-	for _, m := range options.Helm.Mirrors {
+	for _, m := range options.Sources.Mirrors {
 		out.Mirrors = append(out.Mirrors, m.From)
 	}
 	for _, m := range l.ImageMirrors {
@@ -107,7 +107,7 @@ const Unfinished = "errors kept some manifests from being checked"
 
 // input renders the manifests and records warnings and gaps. Errors in single files become findings.
 // Other errors are returned.
-func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []string, o gitops.Options) (lint.Input, error) {
+func (r *Result) input(ctx context.Context, snapshot *git.Snapshot, paths []string, o gitops.Options) (lint.Input, error) {
 	rendered, err := gitops.Expand(ctx, snapshot, paths, o)
 	if err != nil {
 		faults := lint.FaultsOf(err)
@@ -121,7 +121,7 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		}
 		return lint.Input{Faults: faults}, nil
 	}
-	pitfalls, warnings := lint.Pitfalls(rendered.Warnings, o.Helm.Offline)
+	pitfalls, warnings := lint.Pitfalls(rendered.Warnings, o.Offline)
 	in := lint.Input{
 		Objects:       rendered.Objects,
 		Units:         rendered.Units,

@@ -21,7 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 const canary = "canary-4711"
@@ -234,7 +234,7 @@ func TestMemory(t *testing.T) {
 // wantRefused checks the names of the objects in a path of a repository that a new cluster rejects.
 func wantRefused(t *testing.T, dir, path string, want ...string) {
 	t.Helper()
-	snapshot, err := source.Directory(dir)
+	snapshot, err := git.Directory(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

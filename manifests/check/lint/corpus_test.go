@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 const corpus = "testdata/corpus"
@@ -67,7 +67,7 @@ func rendered(t *testing.T, dir string, in lint.Input) lint.Input {
 
 func renderedPath(t *testing.T, dir, path string) (in lint.Input) {
 	t.Helper()
-	snapshot, err := source.Directory(dir)
+	snapshot, err := git.Directory(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

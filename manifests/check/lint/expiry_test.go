@@ -18,7 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/check/sealedsecrets"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 var expiryDay = time.Date(2031, time.March, 1, 0, 0, 0, 0, time.UTC)
@@ -145,7 +145,7 @@ stringData:
 	if err := os.CopyFS(dir, files); err != nil {
 		t.Fatal(err)
 	}
-	snapshot, err := source.Directory(dir)
+	snapshot, err := git.Directory(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

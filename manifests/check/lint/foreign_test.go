@@ -9,10 +9,10 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 const foreign = "testdata/foreign"
@@ -39,7 +39,7 @@ func TestForeignRepositories(t *testing.T) {
 				key, value, _ := strings.Cut(strings.TrimSpace(line), " ")
 				r.want[key] = append(r.want[key], value)
 			}
-			if r.snapshot, err = source.Directory(filepath.Join(foreign, e.Name(), "repo")); err != nil {
+			if r.snapshot, err = git.Directory(filepath.Join(foreign, e.Name(), "repo")); err != nil {
 				t.Fatal(err)
 			}
 			r.planned(t)
@@ -49,12 +49,12 @@ func TestForeignRepositories(t *testing.T) {
 }
 
 type repository struct {
-	snapshot *source.Snapshot
+	snapshot *git.Snapshot
 	want     map[string][]string
 }
 
 func (r repository) options() gitops.Options {
-	o := gitops.Options{Helm: gitops.ChartOptions{Offline: true}, Repository: flux.Repository{URLs: r.want["url"]}}
+	o := gitops.Options{Options: render.Options{Offline: true}, Repository: source.Repository{URLs: r.want["url"]}}
 	for _, secret := range r.want["bootstrapSecret"] {
 		namespace, name, _ := strings.Cut(secret, "/")
 		o.BootstrapSecrets = append(o.BootstrapSecrets, gitops.BootstrapSecret{Kind: "Secret", Namespace: namespace, Name: name})

@@ -8,7 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 const pitfallObject = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  namespace: default\n"
@@ -39,7 +39,7 @@ spec: {path: app, sourceRef: {kind: GitRepository, name: flux-system}, postBuild
 		for name, content := range c.files {
 			files[name] = &fstest.MapFile{Data: []byte(content)}
 		}
-		result, err := gitops.Expand(t.Context(), &source.Snapshot{FS: files}, []string{"s"}, gitops.Options{})
+		result, err := gitops.Expand(t.Context(), &git.Snapshot{FS: files}, []string{"s"}, gitops.Options{})
 		if err != nil {
 			t.Fatal(c.rule, err)
 		}

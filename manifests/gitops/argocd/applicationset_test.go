@@ -55,7 +55,7 @@ metadata: {name: c, namespace: argocd, labels: {argocd.argoproj.io/secret-type: 
 stringData: {name: c, server: "https://c:6443"}
 `
 
-func tree() *repository {
+func newRepository() *repository {
 	return files(map[string]string{
 		"apps/cart/a.yaml": "", "apps/web/deep/b.yaml": "", "apps/old/c.yaml": "", "apps/.hidden/d.yaml": "", "infra/dns/e.yaml": "",
 		"config/prod/app.json": `{"app": {"name": "web", "replicas": 3, "on": true}, "list": [1, "x"]}`,
@@ -104,7 +104,7 @@ func TestGenerators(t *testing.T) {
 		"no generator":           {simpleTemplate + "generators: []\n", []string{}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g := generate(t, tree(), settings(t, clusterSecrets), test.spec)
+			g := generate(t, newRepository(), settings(t, clusterSecrets), test.spec)
 			if diff := cmp.Diff(test.want, made(g)); diff != "" {
 				t.Error(diff)
 			}
@@ -116,7 +116,7 @@ func TestGenerators(t *testing.T) {
 }
 
 func TestApplicationsOfASet(t *testing.T) {
-	g := generate(t, tree(), nil, `goTemplate: true
+	g := generate(t, newRepository(), nil, `goTemplate: true
 goTemplateOptions: ["missingkey=error"]
 generators:
 - list: {elements: [{name: web, port: 80}]}
@@ -146,13 +146,13 @@ func TestPathGlobs(t *testing.T) {
 	spec := func(path string) string {
 		return goTemplate("{{.path.basename}}-{{.path.filenameNormalized}}-{{.app.name}}", "") + "generators:\n- git:\n    repoURL: " + repo + "\n    files: [{path: '" + path + "'}]\n"
 	}
-	if got := made(generate(t, tree(), s, spec("config/*.json"))); len(got) > 0 {
+	if got := made(generate(t, newRepository(), s, spec("config/*.json"))); len(got) > 0 {
 		t.Errorf("* crosses directories: %q", got)
 	}
-	if got := made(generate(t, tree(), s, spec("config/**/*.json"))); len(got) != 1 {
+	if got := made(generate(t, newRepository(), s, spec("config/**/*.json"))); len(got) != 1 {
 		t.Errorf("** does not cross directories: %q", got)
 	}
-	if got := made(generate(t, tree(), nil, spec("config/*.json"))); len(got) != 1 {
+	if got := made(generate(t, newRepository(), nil, spec("config/*.json"))); len(got) != 1 {
 		t.Errorf("git's * does not cross directories: %q", got)
 	}
 }
@@ -168,7 +168,7 @@ func TestGeneratorsThatAreLeftOut(t *testing.T) {
 		"unknown repository": {"git: {repoURL: 'https://git.example.com/other', directories: [{path: '*'}]}", "no access to the repository"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g := generate(t, tree(), nil, simpleTemplate+"generators:\n- {"+test.generator+"}\n- list: {elements: [{name: a, got: x}]}\n")
+			g := generate(t, newRepository(), nil, simpleTemplate+"generators:\n- {"+test.generator+"}\n- list: {elements: [{name: a, got: x}]}\n")
 			contains(t, g.LeftOut, test.reason, "spec.generators[0]", "apps.yaml:1")
 			if diff := cmp.Diff([]string{"a x"}, made(g)); diff != "" || len(g.LeftOut) != 1 {
 				t.Errorf("%s %q", diff, g.LeftOut)
@@ -220,7 +220,7 @@ func TestFaultsOfSets(t *testing.T) {
 }
 
 func TestRollingSync(t *testing.T) {
-	g := generate(t, tree(), nil, simpleTemplate+`generators:
+	g := generate(t, newRepository(), nil, simpleTemplate+`generators:
 - list: {elements: [{name: a, got: dev}, {name: b, got: prod}, {name: c, got: prod}, {name: d, got: none}]}
 strategy:
   type: RollingSync
@@ -249,7 +249,7 @@ func FuzzApplicationSet(f *testing.F) {
 	f.Add("generators: [{git: {repoURL: '" + repo + "', files: [{path: config}]}}]\ntemplatePatch: '{{'\n")
 	f.Fuzz(func(t *testing.T, spec string) {
 		for _, o := range parseAll("apiVersion: argoproj.io/v1alpha1\nkind: ApplicationSet\nmetadata: {name: all}\nspec:\n"+indented(spec), "a.yaml") {
-			g, err := NewExpander(tree(), nil, Options{}).ApplicationSet(context.Background(), o)
+			g, err := NewExpander(newRepository(), nil, Options{}).ApplicationSet(context.Background(), o)
 			if err == nil && len(g.Applications)+len(g.LeftOut)+len(g.Warnings) == 0 {
 				t.Error("neither Applications nor a reason")
 			}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/redact"
 )
 
 // checkDestination returns an error for Applications that deploy to another cluster, so that they
@@ -29,7 +29,7 @@ func (d destination) describe() string {
 	if d.Name != "" {
 		return d.Name
 	}
-	return render.Redacted(d.Server)
+	return redact.URL(d.Server)
 }
 
 // isThisCluster compares names and servers, also through the cluster Secrets.

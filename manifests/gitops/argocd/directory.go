@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/jsonnet"
+	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 // skipMarker is a text that makes Argo CD ignore a file.
@@ -137,7 +138,7 @@ func walk(files fs.FS, dir string, visit func(string, fs.DirEntry) error) error 
 	seen := 0
 	return fs.WalkDir(files, dir, func(name string, d fs.DirEntry, err error) error {
 		if err != nil {
-			return fmt.Errorf("%s cannot be read: %w", name, render.PathCause(err))
+			return fmt.Errorf("%s cannot be read: %w", name, tree.PathCause(err))
 		}
 		if seen++; seen > maxFiles {
 			return fmt.Errorf("more than %d files below %s: use a smaller directory", maxFiles, dir)

@@ -10,7 +10,7 @@ import (
 // exceeds expands a definition and checks that it ends with a clear error.
 func exceeds(t *testing.T, limits Limits, spec, want string) {
 	t.Helper()
-	g, err := NewExpander(tree(), nil, Options{Limits: limits}).ApplicationSet(context.Background(), appSet(t, spec))
+	g, err := NewExpander(newRepository(), nil, Options{Limits: limits}).ApplicationSet(context.Background(), appSet(t, spec))
 	if err == nil {
 		t.Fatalf("made %d Applications", len(g.Applications))
 	}
@@ -36,7 +36,7 @@ func TestApplicationsAreLimited(t *testing.T) {
 }
 
 func TestManyApplicationsAreFine(t *testing.T) {
-	g := generate(t, tree(), nil, goTemplate("{{.a}}-{{.b}}", "{{.a | upper}}")+"generators: [{matrix: {generators: [{"+elementsOf(100, "a")+"}, {"+elementsOf(50, "b")+"}]}}]\n")
+	g := generate(t, newRepository(), nil, goTemplate("{{.a}}-{{.b}}", "{{.a | upper}}")+"generators: [{matrix: {generators: [{"+elementsOf(100, "a")+"}, {"+elementsOf(50, "b")+"}]}}]\n")
 	if len(g.Applications) != 5000 {
 		t.Errorf("%d Applications", len(g.Applications))
 	}
@@ -72,7 +72,7 @@ template: {metadata: {name: '{{.a}}{{$_ := set . "a" "y"}}', namespace: n}, spec
 templatePatch: 'metadata: {labels: {a: "{{.a}}"}}'
 `
 	for range 2 {
-		app := generate(t, tree(), nil, spec).Applications[0]
+		app := generate(t, newRepository(), nil, spec).Applications[0]
 		if project := asParams(app.Object["spec"])["project"]; app.GetName() != "x" || project != "y" || app.GetLabels()["a"] != "y" {
 			t.Errorf("got %v", app.Object)
 		}
@@ -87,18 +87,18 @@ func TestCopiesOfTheTemplateAreLimited(t *testing.T) {
 func TestTimeIsLimited(t *testing.T) {
 	// No single Application uses up the CPU time.
 	o := appSet(t, "goTemplate: true\ngenerators: [{"+elementsOf(1000, "a")+"}]\ntemplate: {metadata: {name: '{{range 1000000}}{{end}}{{.a}}'}}\n")
-	_, err := NewExpander(tree(), nil, Options{Limits: Limits{Time: time.Second}}).ApplicationSet(context.Background(), o)
+	_, err := NewExpander(newRepository(), nil, Options{Limits: Limits{Time: time.Second}}).ApplicationSet(context.Background(), o)
 	if err == nil || !strings.Contains(err.Error(), "more than 1s of CPU time") {
 		t.Errorf("error %v", err)
 	}
 	many := "template: {metadata: {name: '{{a}}-{{b}}'}}\ngenerators: [{matrix: {generators: [{" + elementsOf(100, "a") + "}, {" + elementsOf(100, "b") + "}]}}]\n"
-	_, err = NewExpander(tree(), nil, Options{Limits: Limits{Time: time.Nanosecond}}).ApplicationSet(context.Background(), appSet(t, many))
+	_, err = NewExpander(newRepository(), nil, Options{Limits: Limits{Time: time.Nanosecond}}).ApplicationSet(context.Background(), appSet(t, many))
 	if err == nil || !strings.Contains(err.Error(), "takes longer than") {
 		t.Errorf("error %v", err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	if _, err := NewExpander(tree(), nil, Options{}).ApplicationSet(ctx, o); err == nil || !strings.Contains(err.Error(), "canceled") {
+	if _, err := NewExpander(newRepository(), nil, Options{}).ApplicationSet(ctx, o); err == nil || !strings.Contains(err.Error(), "canceled") {
 		t.Errorf("error %v", err)
 	}
 }

@@ -16,7 +16,9 @@ import (
 	"github.com/refloat-dev/refloat/internal/defect"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 // sources renders all sources of the Application. If two sources render the same object, the later
@@ -115,11 +117,11 @@ func (x *expansion) add(rendered []manifests.Object, at map[manifests.ID]int) {
 func (s source) describe() string {
 	switch {
 	case s.Chart != "":
-		return fmt.Sprintf("chart %s of %s", s.Chart, render.Redacted(s.RepoURL))
+		return fmt.Sprintf("chart %s of %s", s.Chart, redact.URL(s.RepoURL))
 	case s.RepoURL == "":
 		return "path " + s.Path
 	}
-	return fmt.Sprintf("path %q of %s", s.Path, render.Redacted(s.RepoURL))
+	return fmt.Sprintf("path %q of %s", s.Path, redact.URL(s.RepoURL))
 }
 
 // sourceJob renders one source.
@@ -223,7 +225,7 @@ func (j *sourceJob) kind() (string, error) {
 func (j *sourceJob) detected() (string, error) {
 	entries, err := fs.ReadDir(j.tree.FS, j.dir)
 	if err != nil || j.linked() {
-		return "directory", render.PathCause(err)
+		return "directory", tree.PathCause(err)
 	}
 	for _, e := range slices.Backward(entries) {
 		switch {

@@ -14,7 +14,10 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // Charts renders Helm charts.
@@ -52,7 +55,7 @@ type ChartSource struct {
 	// Repository is a chart repository that uses HTTP or OCI.
 	Repository *ChartRepository
 	// OCI is a chart in its own OCI artifact.
-	OCI *OCIReference
+	OCI *source.OCIReference
 	// Files is a tree with a chart at Path. FilePrefix is the prefix of its file names in messages
 	// and origins.
 	Files            fs.FS
@@ -98,7 +101,7 @@ type Chart struct {
 	// Summary is helm.Result.Chart.
 	Summary  []byte
 	Warnings []manifests.Problem
-	// CRDNames and MoreCRDs are the result of helm.Chart.CRDs, for a request with Unrendered.
+	// CRDNames and MoreCRDs are the result of chart.Chart.CRDs, for a request with Unrendered.
 	CRDNames []string
 	MoreCRDs bool
 }
@@ -158,16 +161,16 @@ func (r *reader) inlineChart(spec ociSpec, request *ChartRequest) error {
 	case spec.URL == "":
 		return r.faultf(field, "has no url")
 	case spec.Verify != nil:
-		return r.signedChart(field, Redacted(spec.URL))
+		return r.signedChart(field, redact.URL(spec.URL))
 	case r.NoInlineOCI:
 		r.pitfallf(manifests.FluxWillFail, r.def.Origin, "%s: Flux will fail, because spec.chart.kind needs Flux 2.10: "+
 			"upgrade it, or use chartRef", r.unit)
 	}
 	if spec.LayerSelector.MediaType+spec.LayerSelector.Operation == "" {
-		spec.LayerSelector.MediaType = helm.LayerType
+		spec.LayerSelector.MediaType = chart.LayerType
 	}
 	oci, err := r.ociReference(field, r.def.ID(), spec)
-	request.Source.From, request.Source.At = Redacted(spec.URL), r.def.Origin
+	request.Source.From, request.Source.At = redact.URL(spec.URL), r.def.Origin
 	request.Source.OCI, request.DigestAsBuild = &oci, !r.NoChartDigest
 	return err
 }

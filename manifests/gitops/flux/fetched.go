@@ -9,7 +9,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // unnamedBranch is the branch that Flux reads if a GitRepository sets no reference.
@@ -17,15 +19,15 @@ const unnamedBranch = "master"
 
 // other fetches another repository.
 func (e *Expander) other(ctx context.Context, r *reader, field string, id manifests.ID, spec gitSpec) (*sourceTree, error) {
-	url := Redacted(spec.URL)
-	if e.Git == nil {
+	url := redact.URL(spec.URL)
+	if e.Sources == nil {
 		return nil, r.unsupportedf(field, "names %s, which is another repository or revision (%s) and is %w", id, url, manifests.Offline)
 	}
 	request, err := r.gitRequest(field, id, spec)
 	if err != nil {
 		return nil, err
 	}
-	snap, err := e.Git.Fetch(ctx, request)
+	snap, err := e.Sources.Git(ctx, request)
 	if err != nil {
 		return nil, r.notFetched(field, id, spec, err)
 	}
@@ -53,8 +55,8 @@ func (e *Expander) partOf(r *reader, field string, id manifests.ID, spec gitSpec
 
 // gitRequest converts a GitRepository to a request. It is sent each time, so that no source gets a
 // tree that was fetched with the credentials of another.
-func (r *reader) gitRequest(field string, id manifests.ID, spec gitSpec) (GitRequest, error) {
-	request := GitRequest{
+func (r *reader) gitRequest(field string, id manifests.ID, spec gitSpec) (source.GitRequest, error) {
+	request := source.GitRequest{
 		URL: spec.URL, Branch: spec.Ref.Branch, Tag: spec.Ref.Tag, SemVer: spec.Ref.SemVer, Name: spec.Ref.Name, Commit: spec.Ref.Commit,
 		Submodules: spec.RecurseSubmodules, Provider: spec.Provider,
 	}
@@ -68,14 +70,14 @@ func (r *reader) gitRequest(field string, id manifests.ID, spec gitSpec) (GitReq
 	if request.Proxy, err = r.credentials(id, spec.ProxySecretRef); err != nil || spec.Verify == nil {
 		return request, err
 	}
-	v := &GitVerification{}
+	v := &source.GitVerification{}
 	switch spec.Verify.Mode {
 	case "", "HEAD", "head":
-		v.Mode = source.VerifyCommit
+		v.Mode = git.VerifyCommit
 	case "Tag":
-		v.Mode = source.VerifyTag
+		v.Mode = git.VerifyTag
 	case "TagAndHEAD":
-		v.Mode = source.VerifyTagAndCommit
+		v.Mode = git.VerifyTagAndCommit
 	default:
 		return request, r.faultf(field, "names %s, whose spec.verify.mode is %q; use HEAD, Tag or TagAndHEAD", id, spec.Verify.Mode)
 	}
@@ -88,12 +90,12 @@ func (r *reader) gitRequest(field string, id manifests.ID, spec gitSpec) (GitReq
 func (r *reader) notFetched(field string, id manifests.ID, spec gitSpec, err error) error {
 	var (
 		unreachable *manifests.UnreachableError
-		gone        *source.RefNotFoundError
-		skipped     *SkippedError
+		gone        *git.RefNotFoundError
+		skipped     *manifests.SkippedError
 	)
 	switch {
 	case errors.As(err, &skipped):
-		return &SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
+		return &manifests.SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
 	case errors.As(err, &unreachable): // a retry may succeed
 		return r.faultf(field, "names %s: %w", id, err)
 	case errors.As(err, &gone) && spec.Ref == (gitRef{}):
@@ -109,15 +111,15 @@ func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, i
 	if err != nil {
 		return nil, err
 	}
-	url := Redacted(ref.URL)
-	if e.OCI == nil {
+	url := redact.URL(ref.URL)
+	if e.Sources == nil {
 		return nil, r.unsupportedf(field, "names %s, which is an OCI artifact (%s) and is %w", id, url, manifests.Offline)
 	}
-	got, err := e.OCI.Pull(ctx, ref)
+	got, err := e.Sources.Layer(ctx, ref)
 	if err != nil {
-		var skipped *SkippedError
+		var skipped *manifests.SkippedError
 		if errors.As(err, &skipped) {
-			return nil, &SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
+			return nil, &manifests.SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
 		}
 		return nil, r.faultf(field, "names %s, which cannot be pulled: %w", id, err)
 	}
@@ -132,38 +134,38 @@ func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, i
 	return t, nil
 }
 
-func (r *reader) readOCI(field string, id manifests.ID) (OCIReference, ociSpec, error) {
+func (r *reader) readOCI(field string, id manifests.ID) (source.OCIReference, ociSpec, error) {
 	var spec ociSpec
 	o, ok := r.state.Get(id)
 	if !ok {
-		return OCIReference{}, spec, missing(r, field, id)
+		return source.OCIReference{}, spec, missing(r, field, id)
 	}
 	if _, err := decode(o, &spec); err != nil {
-		return OCIReference{}, spec, fmt.Errorf("%s: %s: spec cannot be read: %w", o.Origin, id, err)
+		return source.OCIReference{}, spec, fmt.Errorf("%s: %s: spec cannot be read: %w", o.Origin, id, err)
 	}
 	ref, err := r.ociReference(field, id, spec)
 	return ref, spec, err
 }
 
 // ociReference converts the spec of an OCIRepository. id is the object that has it.
-func (r *reader) ociReference(field string, id manifests.ID, spec ociSpec) (OCIReference, error) {
+func (r *reader) ociReference(field string, id manifests.ID, spec ociSpec) (source.OCIReference, error) {
 	if spec.Verify != nil {
 		// Refloat cannot check signatures of cosign or notation, and does not read the source without that.
-		return OCIReference{}, r.unsupportedf(field, "names %s, whose spec.verify requires a signature, which only Flux can check: it is %w",
+		return source.OCIReference{}, r.unsupportedf(field, "names %s, whose spec.verify requires a signature, which only Flux can check: it is %w",
 			id, manifests.Unsupported)
 	}
 	credentials, err := r.credentials(id, spec.SecretRef)
 	if err != nil {
-		return OCIReference{}, err
+		return source.OCIReference{}, err
 	}
 	certificates, err := r.credentials(id, spec.CertSecretRef)
 	if err != nil {
-		return OCIReference{}, err
+		return source.OCIReference{}, err
 	}
 	if spec.ServiceAccountName != "" && cmp.Or(spec.Provider, "generic") == "generic" {
 		spec.Provider = "ServiceAccount"
 	}
-	return OCIReference{
+	return source.OCIReference{
 		URL: spec.URL, Digest: spec.Ref.Digest, Tag: spec.Ref.Tag, SemVer: spec.Ref.SemVer, SemverFilter: spec.Ref.SemverFilter,
 		MediaType: spec.LayerSelector.MediaType, Copy: spec.LayerSelector.Operation == "copy", Insecure: spec.Insecure, Provider: spec.Provider,
 		Credentials: credentials, Certificates: certificates,

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"io/fs"
-	"net/url"
 	"path"
 	"slices"
 	"strings"
@@ -152,36 +151,3 @@ func graft(into *tree.Tree, files fs.FS, from, to string, skip func(name string)
 // clean returns a path relative to the root of a tree. Paths that leave the tree become names that
 // do not exist.
 func clean(p string) string { return path.Clean("./" + strings.TrimLeft(p, "/")) }
-
-// CanonicalURL returns the same text for all URLs of a repository. It ignores the scheme, the user,
-// the default port, .git and the case of the host.
-func CanonicalURL(s string) string {
-	s = strings.TrimSpace(s)
-	if !strings.Contains(s, "://") {
-		if host, rest, ok := strings.Cut(s, ":"); ok && !strings.Contains(host, "/") {
-			s = "ssh://" + host + "/" + rest // scp syntax
-		} else {
-			s = "file://" + s
-		}
-	}
-	u, err := url.Parse(s)
-	if err != nil {
-		return s
-	}
-	p := strings.TrimSuffix(strings.TrimSuffix(path.Clean("/"+u.Path), "/"), ".git")
-	port := u.Port()
-	if port == map[string]string{"https": "443", "http": "80", "ssh": "22"}[u.Scheme] {
-		port = ""
-	}
-	return strings.ToLower(u.Hostname()) + ":" + port + p
-}
-
-// Redacted removes the parts of a URL that may be secret.
-func Redacted(s string) string {
-	u, err := url.Parse(s)
-	if err != nil || u.Host == "" {
-		return s[strings.LastIndex(s, "@")+1:] // a password may contain @ too
-	}
-	u.User, u.RawQuery = nil, ""
-	return u.String()
-}

@@ -10,8 +10,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -20,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // These are the API groups of the kinds that Flux installs.
@@ -66,71 +65,10 @@ type State interface {
 	OtherCRDs(unit string) []manifests.Object
 }
 
-// Repository describes the rendered snapshot.
-type Repository struct {
-	// URLs are the addresses by which a GitRepository may refer to it, including mirrors.
-	URLs []string
-}
-
-// With returns the repository with one more address, unless that is empty.
-func (r Repository) With(url string) Repository {
-	if url != "" {
-		r.URLs = append([]string{url}, r.URLs...)
-	}
-	return r
-}
-
-// Has reports whether an address is one of those of the repository, in any spelling.
-func (r Repository) Has(address string) bool {
-	return slices.ContainsFunc(r.URLs, func(url string) bool { return url != "" && CanonicalURL(url) == CanonicalURL(address) })
-}
-
-// Git fetches other repositories that the manifests refer to.
-type Git interface {
-	Fetch(ctx context.Context, r GitRequest) (*source.Snapshot, error)
-}
-
-// GitRequest is a GitRepository without types of Flux.
-type GitRequest struct {
-	URL string
-	// If several are set, the order is Commit, Name, SemVer, Tag, Branch. If none is set, it is the
-	// default branch.
-	Branch, Tag, SemVer, Name, Commit string
-	// Revision is a single value as in Argo CD: a version range, else a branch, else a tag. The
-	// fields above are then empty.
-	Revision string
-	// Tags applies to version ranges.
-	Tags source.Tags
-	// Credentials are the data of the Secret in secretRef, and Proxy those of proxySecretRef; nil
-	// for none.
-	Credentials, Proxy map[string][]byte
-	// Verify sets the signature check; nil for none.
-	Verify *GitVerification
-	// Submodules includes submodules in the tree.
-	Submodules bool
-	// Provider is the provider of access tokens; "" and generic mean none.
-	Provider string
-}
-
-// GitVerification sets what must be signed and by which keys.
-type GitVerification struct {
-	Mode source.VerifyMode
-	// Keys are the data of a Secret with public keys.
-	Keys map[string][]byte
-}
-
-// OCI fetches artifacts that contain manifests.
-type OCI interface {
-	Pull(ctx context.Context, r OCIReference) (*OCIArtifact, error)
-}
-
-// OCIArtifact is an unpacked artifact.
-type OCIArtifact struct {
-	Files fs.FS
-	// Digest is the digest of the manifest, sha256:….
-	Digest string
-	// Warnings are about the content.
-	Warnings []string
+// Sources fetches the other repositories and the artifacts that the manifests refer to, as source.Resolver does.
+type Sources interface {
+	Git(ctx context.Context, r source.GitRequest) (*git.Snapshot, error)
+	Layer(ctx context.Context, r source.OCIReference) (*source.OCIArtifact, error)
 }
 
 // Decryption creates decrypters.
@@ -142,14 +80,13 @@ type Decryption interface {
 
 // Expander renders definitions.
 type Expander struct {
-	Snapshot   *source.Snapshot
-	Repository Repository
+	Snapshot   *git.Snapshot
+	Repository source.Repository
 	Render     render.Options
-	// Charts, Git, OCI and Decryption are optional. A definition that needs a missing one returns a
-	// SkippedError.
+	// Charts, Sources and Decryption are optional. A definition that needs a missing one returns a
+	// manifests.SkippedError.
 	Charts     Charts
-	Git        Git
-	OCI        OCI
+	Sources    Sources
 	Decryption Decryption
 	// Closed is for callers that check what is written and have no keys. Encrypted objects stay
 	// encrypted, and a placeholder replaces their values in other units.
@@ -198,7 +135,7 @@ type Expansion struct {
 // Expand renders one definition. If waitForOptional is true, it waits for optional input that another unit
 // may still render.
 //
-// It returns *NotYetError if an input is missing, *SkippedError if the definition cannot or must
+// It returns *NotYetError if an input is missing, *manifests.SkippedError if the definition cannot or must
 // not be expanded here, and *DefinitionError if the definition is invalid.
 func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, waitForOptional bool) (*Expansion, error) {
 	r := &reader{def: def, unit: UnitName(def.ID()), state: s, waitForOptional: waitForOptional, closed: e.Closed}
@@ -242,26 +179,6 @@ type NotYetError struct {
 func (e *NotYetError) Error() string { return e.Err.Error() }
 func (e *NotYetError) Unwrap() error { return e.Err }
 
-// SkippedError means that a definition is not expanded.
-type SkippedError struct {
-	Err error
-	// OnPurpose is true if the definition disables itself. Otherwise its objects are missing until Flux
-	// creates them.
-	OnPurpose bool
-	// Cause is the error that Err only quotes, if any. It is not wrapped, because it no longer ends the
-	// rendering.
-	Cause error
-}
-
-func (e *SkippedError) Error() string { return e.Err.Error() }
-func (e *SkippedError) Unwrap() error { return e.Err }
-
-// UnfetchedError means that something was not fetched here. A run that applies the manifests may be
-// able to fetch it.
-type UnfetchedError struct{ Message string }
-
-func (e *UnfetchedError) Error() string { return e.Message }
-
 // DefinitionError means that a definition is invalid.
 type DefinitionError struct {
 	Origin manifests.Origin
@@ -303,7 +220,7 @@ func (r *reader) notYetf(field, format string, args ...any) error {
 }
 
 func (r *reader) unsupportedf(field, format string, args ...any) error {
-	return &SkippedError{Err: r.faultf(field, format, args...)}
+	return &manifests.SkippedError{Err: r.faultf(field, format, args...)}
 }
 
 func (r *reader) warnf(format string, args ...any) {

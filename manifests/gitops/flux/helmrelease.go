@@ -100,9 +100,9 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 	}
 	switch {
 	case spec.Suspend:
-		return nil, &SkippedError{OnPurpose: true, Err: r.faultf("spec.suspend", "is true")}
+		return nil, &manifests.SkippedError{OnPurpose: true, Err: r.faultf("spec.suspend", "is true")}
 	case spec.KubeConfig != nil:
-		return nil, &SkippedError{OnPurpose: true, Err: r.faultf("spec.kubeConfig", "names another cluster")}
+		return nil, &manifests.SkippedError{OnPurpose: true, Err: r.faultf("spec.kubeConfig", "names another cluster")}
 	case e.Charts == nil:
 		return nil, r.unsupportedf("", "Helm charts are not rendered here")
 	}
@@ -146,11 +146,11 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 
 // unrendered converts the error of a chart.
 func (r *reader) unrendered(from ChartSource, err error) error {
-	var skipped *SkippedError
+	var skipped *manifests.SkippedError
 	var own *DefinitionError // from a post-renderer, not from the chart
 	switch {
 	case errors.As(err, &skipped):
-		return &SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf("spec.chart", "(%s) %w", from.From, skipped.Err)}
+		return &manifests.SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf("spec.chart", "(%s) %w", from.From, skipped.Err)}
 	case errors.As(err, &own):
 		return own
 	}

@@ -10,11 +10,12 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 const (
-	chart      = "chart: {spec: {chart: podinfo, version: '>=1', sourceRef: {kind: HelmRepository, name: r}}}"
-	repository = "---\napiVersion: source.toolkit.fluxcd.io/v1\nkind: HelmRepository\nmetadata: {name: r, namespace: flux-system}\nspec: {url: https://charts.example.com}\n"
+	chartTemplate = "chart: {spec: {chart: podinfo, version: '>=1', sourceRef: {kind: HelmRepository, name: r}}}"
+	repository    = "---\napiVersion: source.toolkit.fluxcd.io/v1\nkind: HelmRepository\nmetadata: {name: r, namespace: flux-system}\nspec: {url: https://charts.example.com}\n"
 )
 
 func TestChartsOfAHelmRelease(t *testing.T) {
@@ -26,12 +27,12 @@ func TestChartsOfAHelmRelease(t *testing.T) {
 		text  string
 		check func(r ChartRequest) bool
 	}{
-		"repository": {hr(chart) + repository, func(r ChartRequest) bool {
+		"repository": {hr(chartTemplate) + repository, func(r ChartRequest) bool {
 			return reflect.DeepEqual(r.Source.Repository, &ChartRepository{URL: "https://charts.example.com", Chart: "podinfo", Version: ">=1"}) &&
 				r.Source.From == "HelmRepository flux-system/r" && r.Unit == "HelmRelease flux-system/app"
 		}},
 		"oci": {hr("chartRef: {kind: OCIRepository, name: o}") + oci, func(r ChartRequest) bool {
-			return reflect.DeepEqual(r.Source.OCI, &OCIReference{URL: "oci://r.example.com/c", SemVer: "1.x", MediaType: "m", Copy: true})
+			return reflect.DeepEqual(r.Source.OCI, &source.OCIReference{URL: "oci://r.example.com/c", SemVer: "1.x", MediaType: "m", Copy: true})
 		}},
 		"helm chart": {hr("chartRef: {kind: HelmChart, name: c}") + helmChart + repository, func(r ChartRequest) bool {
 			return r.Source.Repository.Chart == "web" && r.Source.Repository.Version == "2"
@@ -39,11 +40,11 @@ func TestChartsOfAHelmRelease(t *testing.T) {
 		"in this repository": {hr("chart: {spec: {chart: ./charts/web, valuesFiles: [v.yaml], sourceRef: {kind: GitRepository, name: flux-system}}}"), func(r ChartRequest) bool {
 			return r.Source.Path == "charts/web" && read(t, r.Source.Files, "charts/web/Chart.yaml") == "name: web" && r.ValuesFiles[0] == "v.yaml"
 		}},
-		"names": {hr(chart, "targetNamespace: shop") + repository, func(r ChartRequest) bool { return r.ReleaseName == "shop-app" && r.Namespace == "shop" }},
-		"long name": {hr(chart, "releaseName: "+strings.Repeat("n", 60)) + repository, func(r ChartRequest) bool {
+		"names": {hr(chartTemplate, "targetNamespace: shop") + repository, func(r ChartRequest) bool { return r.ReleaseName == "shop-app" && r.Namespace == "shop" }},
+		"long name": {hr(chartTemplate, "releaseName: "+strings.Repeat("n", 60)) + repository, func(r ChartRequest) bool {
 			return len(r.ReleaseName) == 53 && strings.HasPrefix(r.ReleaseName, strings.Repeat("n", 40)+"-") && r.Namespace == "flux-system"
 		}},
-		"install": {hr(chart, "install: {crds: Skip, disableHooks: true, disableSchemaValidation: true}") + repository, func(r ChartRequest) bool {
+		"install": {hr(chartTemplate, "install: {crds: Skip, disableHooks: true, disableSchemaValidation: true}") + repository, func(r ChartRequest) bool {
 			return !r.IncludeCRDs && r.NoHooks && r.SkipSchemaValidation
 		}},
 	} {
@@ -90,7 +91,7 @@ data:
 		fake := &charts{}
 		e := expander(nil)
 		e.Charts = fake
-		expands(t, e, hr(chart, spec)+sources)
+		expands(t, e, hr(chartTemplate, spec)+sources)
 		var wanted map[string]any
 		if err := yaml.Unmarshal([]byte(want), &wanted); err != nil {
 			t.Fatal(err)
@@ -115,7 +116,7 @@ data:
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: number, targetPath: 'p[999999999]'}]":                  "does not fit the value",
 		"valuesFrom: [{kind: ConfigMap, name: v}, {kind: ConfigMap, name: v, valuesKey: number, targetPath: a.b}]": "does not fit the value",
 	} {
-		t.Run(spec, func(t *testing.T) { fails(t, e, hr(chart, spec)+sources, want) })
+		t.Run(spec, func(t *testing.T) { fails(t, e, hr(chartTemplate, spec)+sources, want) })
 	}
 }
 
@@ -129,7 +130,7 @@ func TestObjectsOfAHelmRelease(t *testing.T) {
 	hook.Rules = &manifests.Rules{Phase: manifests.PhaseBefore, Hook: &manifests.Hook{DeleteSucceeded: true}}
 	e := expander(nil)
 	e.Charts = &charts{chart: &Chart{Objects: []manifests.Object{named("ConfigMap", "plain"), hook}, CRDs: []manifests.Object{named("CustomResourceDefinition", "crd")}}}
-	x := expands(t, e, hr(chart, "install: {createNamespace: true}", "targetNamespace: flux-system", "releaseName: app", "commonMetadata: {labels: {team: a}}", "dependsOn: [{name: b}]",
+	x := expands(t, e, hr(chartTemplate, "install: {createNamespace: true}", "targetNamespace: flux-system", "releaseName: app", "commonMetadata: {labels: {team: a}}", "dependsOn: [{name: b}]",
 		"postRenderers: [{kustomize: {patches: [{target: {kind: ConfigMap, name: plain}, patch: '[{\"op\": \"add\", \"path\": \"/data\", \"value\": {\"k\": \"v\"}}]'}]}}]",
 		"driftDetection: {mode: enabled, ignore: [{paths: [/data], target: {name: plain}}]}",
 		"healthCheckExprs: [{apiVersion: v1, kind: ConfigMap, current: 'true'}]")+repository)
@@ -157,7 +158,7 @@ func TestObjectsOfAHelmRelease(t *testing.T) {
 	if len(x.Implied) != 1 || x.Implied[0].ID().String() != "Namespace flux-system" || x.Namespace != "flux-system" || !x.Unit.Ready.All || x.Unit.After[0].Unit != "HelmRelease flux-system/b" {
 		t.Errorf("unit %+v, implied %v", x.Unit, x.Implied)
 	}
-	if x := expands(t, e, hr(chart, "install: {disableWait: true}")+repository); x.Unit.Ready.All {
+	if x := expands(t, e, hr(chartTemplate, "install: {disableWait: true}")+repository); x.Unit.Ready.All {
 		t.Error("disableWait waits")
 	}
 }
@@ -167,7 +168,7 @@ func TestIgnoredDrift(t *testing.T) {
 	o := manifests.Object{Unstructured: &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{
 		"name": "free", "annotations": map[string]any{"helm.toolkit.fluxcd.io/driftDetection": "Disabled"}}}}}
 	e.Charts = &charts{chart: &Chart{Objects: []manifests.Object{o}}}
-	x := expands(t, e, hr(chart, "driftDetection: {mode: strange, ignore: [{paths: [/data/a]}]}")+repository)
+	x := expands(t, e, hr(chartTemplate, "driftDetection: {mode: strange, ignore: [{paths: [/data/a]}]}")+repository)
 	rules := x.Objects[0].Rules.Ignore
 	if len(rules) != 2 || rules[0].Pointers[0] != "" || rules[1].Pointers[0] != "/data/a" {
 		t.Errorf("ignored %+v", rules)
@@ -181,13 +182,13 @@ func TestFaultsOfAHelmRelease(t *testing.T) {
 	e := expander(nil)
 	e.Charts = &charts{}
 	fails(t, e, hr("values: {}"), "s/k.yaml:1: HelmRelease flux-system/app: spec has neither chart nor chartRef")
-	fails(t, e, hr(chart), "spec.chart.spec.sourceRef names HelmRepository.source.toolkit.fluxcd.io flux-system/r, which is not in the repository")
-	fails(t, e, hr(chart)+strings.Replace(repository, "spec: {", "spec: {secretRef: {name: login}, ", 1), "Secret flux-system/login", "add it to spec.bootstrapSecrets of the plan")
+	fails(t, e, hr(chartTemplate), "spec.chart.spec.sourceRef names HelmRepository.source.toolkit.fluxcd.io flux-system/r, which is not in the repository")
+	fails(t, e, hr(chartTemplate)+strings.Replace(repository, "spec: {", "spec: {secretRef: {name: login}, ", 1), "Secret flux-system/login", "add it to spec.bootstrapSecrets of the plan")
 	fails(t, e, hr("chart: {spec: {chart: x, sourceRef: {kind: Bucket, name: b}}}"), "only Flux reads buckets")
-	fails(t, e, hr(chart, "values: [1]")+repository, "spec cannot be read")
+	fails(t, e, hr(chartTemplate, "values: [1]")+repository, "spec cannot be read")
 	e.Charts = nil
-	err := fails(t, e, hr(chart)+repository, "Helm charts are not rendered here")
-	if skipped := (*SkippedError)(nil); !errors.As(err, &skipped) || skipped.OnPurpose {
+	err := fails(t, e, hr(chartTemplate)+repository, "Helm charts are not rendered here")
+	if skipped := (*manifests.SkippedError)(nil); !errors.As(err, &skipped) || skipped.OnPurpose {
 		t.Errorf("error %#v", err)
 	}
 }
@@ -202,7 +203,7 @@ func TestFaultsOfPostRenderers(t *testing.T) {
 		`{"op": "remove", "path": "/data/x"}`:                   "spec.postRenderers cannot be applied: kustomize build failed: remove operation does not apply",
 	} {
 		e.Charts = &charts{chart: &Chart{Objects: []manifests.Object{{Unstructured: u, Origin: manifests.Origin{File: "chart/t.yaml", Line: 3}}}}}
-		_, err := expand(t, e, hr(chart, "postRenderers: [{kustomize: {patches: [{target: {kind: ConfigMap}, patch: '["+patch+"]'}]}}]")+repository)
+		_, err := expand(t, e, hr(chartTemplate, "postRenderers: [{kustomize: {patches: [{target: {kind: ConfigMap}, patch: '["+patch+"]'}]}}]")+repository)
 		var input *manifests.Problem
 		if err == nil || !strings.HasPrefix(err.Error(), "s/k.yaml:1: HelmRelease flux-system/app: "+want) || errors.As(err, &input) {
 			t.Errorf("%s: %v, want %q and no place but that of the HelmRelease", patch, err, want)

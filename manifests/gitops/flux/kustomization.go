@@ -28,9 +28,9 @@ func (e *Expander) kustomization(ctx context.Context, r *reader) (*Expansion, er
 	}
 	switch {
 	case spec.Suspend:
-		return nil, &SkippedError{OnPurpose: true, Err: r.faultf("spec.suspend", "is true")}
+		return nil, &manifests.SkippedError{OnPurpose: true, Err: r.faultf("spec.suspend", "is true")}
 	case spec.KubeConfig != nil:
-		return nil, &SkippedError{OnPurpose: true, Err: r.faultf("spec.kubeConfig", "names another cluster")}
+		return nil, &manifests.SkippedError{OnPurpose: true, Err: r.faultf("spec.kubeConfig", "names another cluster")}
 	}
 	from, err := e.source(ctx, r, "spec.sourceRef", spec.SourceRef)
 	if err != nil {

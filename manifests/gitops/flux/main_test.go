@@ -15,7 +15,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -71,7 +71,7 @@ func (f files) fs() fstest.MapFS {
 }
 
 func expander(f files) *Expander {
-	return &Expander{Snapshot: &source.Snapshot{FS: f.fs(), URL: "https://git.example.com/acme/fleet", Ref: "refs/heads/main"}}
+	return &Expander{Snapshot: &git.Snapshot{FS: f.fs(), URL: "https://git.example.com/acme/fleet", Ref: "refs/heads/main"}}
 }
 
 // define returns a definition in flux-system. Each spec argument is one field.

@@ -36,7 +36,7 @@ func TestReadyExpressions(t *testing.T) {
 				named(ks("path: app", "wait: true"), "base", "app/version: "+c.version)
 			x, err := expand(t, expander(app()), text)
 			if c.skipped != "" {
-				var skipped *SkippedError
+				var skipped *manifests.SkippedError
 				if !errors.As(err, &skipped) || skipped.OnPurpose || !strings.Contains(err.Error(), c.skipped) || !strings.Contains(err.Error(), "s/k.yaml:1: Kustomization flux-system/app: spec.dependsOn[0].readyExpr") {
 					t.Fatalf("got %v, want it left out: %s", err, c.skipped)
 				}

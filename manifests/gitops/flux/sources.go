@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
@@ -26,25 +27,6 @@ type sourceTree struct {
 	// commit is set for Git repositories, and own is true for the snapshot.
 	commit string
 	own    bool
-}
-
-// OCIReference is an OCIRepository without types of Flux.
-type OCIReference struct {
-	// URL begins with oci://.
-	URL string
-	// Digest wins over SemVer, and SemVer over Tag. SemverFilter applies to SemVer.
-	Digest, Tag, SemVer, SemverFilter string
-	// MediaType selects the layer; "" for the first one.
-	MediaType string
-	// Copy keeps the layer as it is and does not unpack it.
-	Copy bool
-	// Insecure allows plain HTTP.
-	Insecure bool
-	// Provider is the provider of access tokens; "" and generic mean none.
-	Provider string
-	// Credentials are the data of the Secret in secretRef, and Certificates those of certSecretRef;
-	// nil for none.
-	Credentials, Certificates map[string][]byte
 }
 
 // source returns the files of a source.
@@ -129,7 +111,7 @@ func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
 	}
 	if len(e.Repository.URLs) > 0 {
 		r.warnf("GitRepository %s/%s (%s) is treated as this repository, although its URL is different",
-			o.GetNamespace(), o.GetName(), Redacted(spec.URL))
+			o.GetNamespace(), o.GetName(), redact.URL(spec.URL))
 	}
 	return true
 }

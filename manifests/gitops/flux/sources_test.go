@@ -9,11 +9,12 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 const resource = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\n"
 
-func git(name string, spec ...string) string {
+func gitRepository(name string, spec ...string) string {
 	return "---\napiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\nmetadata: {name: " + name + ", namespace: flux-system}\nspec:\n  " +
 		strings.Join(spec, "\n  ") + "\n"
 }
@@ -28,19 +29,19 @@ func TestGitRepositoryForThisRepository(t *testing.T) {
 		ref  string
 		own  bool
 	}{
-		"the same URL, written otherwise": {from("x") + git("x", "url: ssh://git@GIT.example.com:22/acme/fleet.git"), "", true},
-		"as scp writes it":                {from("x") + git("x", "url: git@git.example.com:acme/fleet.git"), "", true},
-		"a mirror that was named":         {from("x") + git("x", "url: https://mirror.example.com/f"), "", true},
-		"another URL":                     {from("x") + git("x", "url: https://git.example.com/acme/other"), "", false},
-		"another branch":                  {from("x") + git("x", "url: https://git.example.com/acme/fleet", "ref: {branch: old}"), "", false},
-		"the branch":                      {from("x") + git("x", "url: https://git.example.com/acme/fleet", "ref: {branch: main}"), "", true},
-		"a tag":                           {from("x") + git("x", "url: https://git.example.com/acme/fleet", "ref: {tag: v1}"), "", false},
-		"a range":                         {from("x") + git("x", "url: https://git.example.com/acme/fleet", "ref: {semver: '>1'}"), "", false},
-		"a tag of an unknown ref":         {from("x") + git("x", "url: https://git.example.com/acme/fleet", "ref: {tag: v1}"), "HEAD", true},
-		"bootstrap with another URL":      {from("flux-system") + git("flux-system", "url: https://fork.example.com/f", "ref: {branch: prod}"), "", true},
+		"the same URL, written otherwise": {from("x") + gitRepository("x", "url: ssh://git@GIT.example.com:22/acme/fleet.git"), "", true},
+		"as scp writes it":                {from("x") + gitRepository("x", "url: git@git.example.com:acme/fleet.git"), "", true},
+		"a mirror that was named":         {from("x") + gitRepository("x", "url: https://mirror.example.com/f"), "", true},
+		"another URL":                     {from("x") + gitRepository("x", "url: https://git.example.com/acme/other"), "", false},
+		"another branch":                  {from("x") + gitRepository("x", "url: https://git.example.com/acme/fleet", "ref: {branch: old}"), "", false},
+		"the branch":                      {from("x") + gitRepository("x", "url: https://git.example.com/acme/fleet", "ref: {branch: main}"), "", true},
+		"a tag":                           {from("x") + gitRepository("x", "url: https://git.example.com/acme/fleet", "ref: {tag: v1}"), "", false},
+		"a range":                         {from("x") + gitRepository("x", "url: https://git.example.com/acme/fleet", "ref: {semver: '>1'}"), "", false},
+		"a tag of an unknown ref":         {from("x") + gitRepository("x", "url: https://git.example.com/acme/fleet", "ref: {tag: v1}"), "HEAD", true},
+		"bootstrap with another URL":      {from("flux-system") + gitRepository("flux-system", "url: https://fork.example.com/f", "ref: {branch: prod}"), "", true},
 		"no bootstrap object":             {from("flux-system"), "", true},
-		"bootstrap among others": {from("flux-system") + git("flux-system", "url: https://fork.example.com/f") +
-			git("x", "url: https://git.example.com/acme/fleet"), "", false},
+		"bootstrap among others": {from("flux-system") + gitRepository("flux-system", "url: https://fork.example.com/f") +
+			gitRepository("x", "url: https://git.example.com/acme/fleet"), "", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			e := expander(files{"app/a.yaml": fmt.Sprintf(resource, "a")})
@@ -49,7 +50,7 @@ func TestGitRepositoryForThisRepository(t *testing.T) {
 				e.Snapshot.Ref = c.ref
 			}
 			_, err := expand(t, e, c.text)
-			if skipped := (*SkippedError)(nil); c.own != (err == nil) || !c.own && (!errors.As(err, &skipped) || skipped.OnPurpose) {
+			if skipped := (*manifests.SkippedError)(nil); c.own != (err == nil) || !c.own && (!errors.As(err, &skipped) || skipped.OnPurpose) {
 				t.Errorf("error %v", err)
 			}
 		})
@@ -63,20 +64,24 @@ func TestGitRepositoryForThisRepository(t *testing.T) {
 // fetcher returns another repository.
 type fetcher struct {
 	files
-	asked *GitRequest
+	asked *source.GitRequest
 }
 
-func (f fetcher) Fetch(_ context.Context, r GitRequest) (*source.Snapshot, error) {
+func (fetcher) Layer(context.Context, source.OCIReference) (*source.OCIArtifact, error) {
+	return nil, errors.ErrUnsupported
+}
+
+func (f fetcher) Git(_ context.Context, r source.GitRequest) (*git.Snapshot, error) {
 	*f.asked = r
-	return &source.Snapshot{FS: f.fs(), Commit: strings.Repeat("d", 40)}, nil
+	return &git.Snapshot{FS: f.fs(), Commit: strings.Repeat("d", 40)}, nil
 }
 
 func TestAnotherRepositoryIsFetched(t *testing.T) {
 	e := expander(files{"mine.yaml": "x"})
-	asked := GitRequest{}
-	e.Git = fetcher{files{"app/a.yaml": fmt.Sprintf(resource, "a")}, &asked}
+	asked := source.GitRequest{}
+	e.Sources = fetcher{files{"app/a.yaml": fmt.Sprintf(resource, "a")}, &asked}
 	secret := "---\napiVersion: v1\nkind: Secret\nmetadata: {name: token, namespace: flux-system}\nstringData: {password: " + canary + "}\n"
-	definition := from("x") + git("x", "url: https://user:"+canary+"@other.example.com/x", "ref: {semver: '>=1'}", "secretRef: {name: token}")
+	definition := from("x") + gitRepository("x", "url: https://user:"+canary+"@other.example.com/x", "ref: {semver: '>=1'}", "secretRef: {name: token}")
 	x := expands(t, e, definition+secret)
 	if got := x.Objects[0].Origin.String(); got != "https://other.example.com/x@dddddddddddd:app/a.yaml:1" {
 		t.Errorf("origin %s", got)
@@ -96,7 +101,7 @@ func TestFilesThatASourceExcludes(t *testing.T) {
 	if w := expands(t, expander(repo), from("flux-system")).Warnings; len(w) != 1 || !strings.HasPrefix(w[0].String(), "app/x/skip.yaml") {
 		t.Errorf("warnings %q", w)
 	}
-	x := expands(t, expander(repo), from("flux-system")+git("flux-system", "url: u", `ignore: "x/\n.sops.yaml"`))
+	x := expands(t, expander(repo), from("flux-system")+gitRepository("flux-system", "url: u", `ignore: "x/\n.sops.yaml"`))
 	if got := strings.Join(names(x), " "); got != "ConfigMap a ConfigMap kept" {
 		t.Errorf("with spec.ignore: %s", got)
 	}
@@ -105,19 +110,19 @@ func TestFilesThatASourceExcludes(t *testing.T) {
 		t.Errorf("with .sourceignore: %s", got)
 	}
 	if got := strings.Join(names(expands(t, expander(repo), strings.Replace(from("flux-system"), "path: app", "path: .", 1)+
-		git("flux-system", "url: u", "sparseCheckout: [other]"))), " "); got != "ConfigMap b" {
+		gitRepository("flux-system", "url: u", "sparseCheckout: [other]"))), " "); got != "ConfigMap b" {
 		t.Errorf("with sparseCheckout: %s", got)
 	}
 }
 
 func TestSignaturesOfThisRepositoryAreSetInThePlan(t *testing.T) {
-	text := from("flux-system") + git("flux-system", "url: https://git.example.com/acme/fleet", "verify: {mode: HEAD, secretRef: {name: keys}}")
+	text := from("flux-system") + gitRepository("flux-system", "url: https://git.example.com/acme/fleet", "verify: {mode: HEAD, secretRef: {name: keys}}")
 	e := expander(files{"app/a.yaml": fmt.Sprintf(resource, "a")})
 	const message = "requires signatures of this repository (spec.verify), but Refloat did not check any: set spec.source.verify of the plan"
 	if x := expands(t, e, text); !strings.Contains(strings.Join(manifests.Lines(x.Warnings), " "), message) {
 		t.Errorf("warnings %q", x.Warnings)
 	}
-	e.Snapshot.SignedBy = []source.Signature{{}}
+	e.Snapshot.SignedBy = []git.Signature{{}}
 	if x := expands(t, e, text); strings.Contains(strings.Join(manifests.Lines(x.Warnings), " "), message) {
 		t.Errorf("warnings %q although the plan had it checked", x.Warnings)
 	}
@@ -126,11 +131,11 @@ func TestSignaturesOfThisRepositoryAreSetInThePlan(t *testing.T) {
 func TestIncludedRepositories(t *testing.T) {
 	e := expander(files{"lib/l.yaml": fmt.Sprintf(resource, "l"), "app/a.yaml": fmt.Sprintf(resource, "a")})
 	url := "url: https://git.example.com/acme/fleet"
-	x := expands(t, e, from("x")+git("x", url, "include: [{repository: {name: lib}, fromPath: lib, toPath: app/lib}]")+git("lib", url))
+	x := expands(t, e, from("x")+gitRepository("x", url, "include: [{repository: {name: lib}, fromPath: lib, toPath: app/lib}]")+gitRepository("lib", url))
 	if got := strings.Join(names(x), " "); got != "ConfigMap a ConfigMap l" {
 		t.Errorf("included %s", got)
 	}
-	fails(t, e, from("x")+git("x", url, "include: [{repository: {name: x}}]"), "names a source that depends on itself")
+	fails(t, e, from("x")+gitRepository("x", url, "include: [{repository: {name: x}}]"), "names a source that depends on itself")
 }
 
 func TestArtifactGenerator(t *testing.T) {

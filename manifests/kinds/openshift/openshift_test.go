@@ -19,7 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/order"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // declared are the known kinds of a plan for OpenShift.
@@ -257,7 +257,7 @@ func TestOpenShiftGitOps(t *testing.T) {
 		"boot/a.yaml": {Data: []byte(subscription("openshift-operators/gitops", "name: openshift-gitops-operator") + set)},
 		"web/a.yaml":  {Data: []byte(route)},
 	}
-	r, err := gitops.Expand(t.Context(), &source.Snapshot{FS: files}, []string{"boot"}, gitops.Options{DetectOpenShift: true})
+	r, err := gitops.Expand(t.Context(), &git.Snapshot{FS: files}, []string{"boot"}, gitops.Options{DetectOpenShift: true})
 	if err != nil {
 		t.Fatal(err)
 	}

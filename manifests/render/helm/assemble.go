@@ -82,7 +82,7 @@ func (j *job) assemble(ctx context.Context, templates map[string]string, definit
 	result.Warnings = append(result.Warnings, manifests.Warnings(j.namespaces(result.Objects, definitions)...)...)
 	result.Warnings = manifests.SortedWarnings(result.Warnings)
 	for i, w := range result.Warnings {
-		result.Warnings[i] = w.Scrubbed(j.hidden.clean)
+		result.Warnings[i] = w.Scrubbed(j.masked)
 	}
 	return nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	objectindex "github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // DefaultKubeVersion is used if a request sets no version. It is that of the sandbox.
@@ -25,7 +26,7 @@ func (j *job) capabilities() (*common.Capabilities, error) {
 	text := cmp.Or(j.KubeVersion, DefaultKubeVersion)
 	version, err := common.ParseKubeVersion(text)
 	if err != nil {
-		return nil, invalidf("%q is not a Kubernetes version", printable(text))
+		return nil, chart.Invalidf("%q is not a Kubernetes version", printable(text))
 	}
 	caps := common.DefaultCapabilities.Copy()
 	caps.KubeVersion = *version
@@ -83,7 +84,7 @@ var groupVersion = regexp.MustCompile(`([a-z0-9-]+(?:\.[a-z0-9-]+)+)/(v\d+(?:(?:
 // WithKnown adds the kinds that the cluster has from elsewhere to the versions that the repository
 // installs. Their version is unknown, so it uses the version that the templates mention for the
 // group. If the templates mention several, they choose between them, so WithKnown adds none.
-func (c *Chart) WithKnown(installed []string, known map[schema.GroupKind]bool) []string {
+func WithKnown(c *chart.Chart, installed []string, known map[schema.GroupKind]bool) []string {
 	all := slices.Clone(installed)
 	if len(known) == 0 || !c.Mentions("APIVersions") {
 		return all
@@ -97,7 +98,7 @@ func (c *Chart) WithKnown(installed []string, known map[schema.GroupKind]bool) [
 			kinds[gk.Group] = append(kinds[gk.Group], gk)
 		}
 	}
-	for group, versions := range c.versionsNamed() {
+	for group, versions := range versionsNamed(c) {
 		if len(versions) != 1 {
 			continue
 		}
@@ -111,10 +112,10 @@ func (c *Chart) WithKnown(installed []string, known map[schema.GroupKind]bool) [
 }
 
 // versionsNamed returns the API versions that the chart's templates mention, by group.
-func (c *Chart) versionsNamed() map[string]map[string]bool {
+func versionsNamed(c *chart.Chart) map[string]map[string]bool {
 	found := map[string]map[string]bool{}
-	for _, f := range c.files {
-		if !f.template() {
+	for _, f := range c.Files {
+		if !f.IsTemplate() {
 			continue
 		}
 		for _, named := range groupVersion.FindAllSubmatch(f.Data, -1) {

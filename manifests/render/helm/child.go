@@ -1,6 +1,7 @@
 package helm
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/subprocess"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // child runs the engine, which cannot be interrupted and has no limits.
@@ -18,9 +20,9 @@ func init() { child.Register("helm", task.run) }
 
 // task is a job in the form that can be sent to the child process.
 type task struct {
-	// Request lacks its functions, its values and the files of its chart.
+	// Request lacks its functions and its values.
 	Request Request
-	Files   []file
+	Limits  limits
 	Values  subprocess.Value
 	Now     time.Time
 	// Existing is as in job.
@@ -33,8 +35,8 @@ type answer struct {
 
 	Template *TemplateError
 	Values   *ValuesError
-	Invalid  *InvalidError
-	// Limit is true if Template wraps ErrLimit.
+	Invalid  *chart.InvalidError
+	// Limit is true if Template wraps chart.ErrLimit.
 	Limit bool
 }
 
@@ -45,22 +47,22 @@ func (j *job) task() (task, error) {
 		return task{}, j.stopped(err)
 	}
 	r := j.Request
-	r.Values, r.Redact, r.Limits = nil, nil, j.limits
+	r.Values, r.Redact = nil, nil
 	r.Namespaced, r.PostRender, r.Lookup, r.Now = nil, nil, nil, nil
-	return task{Request: r, Files: j.Chart.files, Values: values, Now: j.Now(), Existing: j.existing}, nil
+	return task{Request: r, Limits: j.limits, Values: values, Now: j.Now(), Existing: j.existing}, nil
 }
 
 // inChild runs the templates in a child process.
 func (j *job) inChild(ctx context.Context, t task) (output, error) {
 	// The answer also has the files of the crds directories.
-	limits := subprocess.Limits{CPU: j.limits.RenderTime, Memory: j.limits.Memory, Answer: j.limits.OutputBytes + j.limits.ExpandedBytes}
+	limits := subprocess.Limits{CPU: j.limits.RenderTime, Memory: j.limits.Memory, Answer: j.limits.OutputBytes + chart.MaxBytes}
 	a, _, err := child.Call(ctx, limits, t)
 	switch {
 	case err != nil:
 		return output{Asked: Asked{Given: j.APIVersions, All: j.Chart.Mentions("APIVersions")}}, j.stopped(err)
 	case a.Template != nil:
 		if a.Limit {
-			a.Template.cause = ErrLimit
+			a.Template.cause = chart.ErrLimit
 		}
 		return a.Output, a.Template
 	case a.Values != nil:
@@ -73,9 +75,9 @@ func (j *job) inChild(ctx context.Context, t task) (output, error) {
 
 // run is the side of the child process.
 func (t task) run() answer {
-	j := &job{Request: t.Request, limits: t.Request.Limits, existing: t.Existing}
+	j := &job{Request: t.Request, existing: t.Existing}
+	j.limits = t.Limits
 	j.Values, _ = t.Values.Unpack().(map[string]any)
-	j.Chart.files = t.Files
 	a := answer{Output: output{Asked: Asked{Given: j.APIVersions}}}
 	err := j.templates(t.Now, &a.Output)
 	if a.Output.Asked.All || errors.As(err, new(*TemplateError)) { // a template may have needed the API versions as a list
@@ -88,9 +90,9 @@ func (t task) run() answer {
 	switch {
 	case err == nil, errors.As(err, &a.Values):
 	case errors.As(err, &a.Template):
-		a.Limit = errors.Is(err, ErrLimit)
+		a.Limit = errors.Is(err, chart.ErrLimit)
 	default:
-		a.Invalid = &InvalidError{Message: err.Error()}
+		a.Invalid = &chart.InvalidError{Message: err.Error()}
 	}
 	return a
 }
@@ -98,7 +100,7 @@ func (t task) run() answer {
 // stopped returns the error for a rendering that did not finish.
 func (j *job) stopped(cause error) error {
 	exceeded := func(format string, args ...any) error {
-		return &TemplateError{Chart: j.Chart.String(), Message: fmt.Sprintf(format, args...) + ": " + ErrLimit.Error(), cause: ErrLimit}
+		return &TemplateError{Chart: j.Chart.String(), Message: fmt.Sprintf(format, args...) + ": " + chart.ErrLimit.Error(), cause: chart.ErrLimit}
 	}
 	switch {
 	case errors.Is(cause, subprocess.ErrCPU):
@@ -111,4 +113,15 @@ func (j *job) stopped(cause error) error {
 		return exceeded("renders more than %d bytes", j.limits.OutputBytes)
 	}
 	return &TemplateError{Chart: j.Chart.String(), Message: "cannot be rendered: " + printable(cause.Error()), cause: cause}
+}
+
+// limits limit the cost of a rendering. Only tests replace the defaults.
+type limits struct {
+	// RenderTime is CPU time. OutputBytes limits the output of all templates.
+	RenderTime          time.Duration
+	Memory, OutputBytes int64
+}
+
+func (l limits) withDefaults() limits {
+	return limits{cmp.Or(l.RenderTime, time.Minute), cmp.Or(l.Memory, 1<<30), cmp.Or(l.OutputBytes, 64<<20)}
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
+
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // position matches a template and a line in messages of the engine.
@@ -37,7 +39,7 @@ func (j *job) failed(c *helmchart.Chart, err error) error {
 	}
 	fault := &TemplateError{Chart: j.Chart.String(), Message: printable(core(text)), Syntax: strings.HasPrefix(text, "parse error")}
 	if strings.HasSuffix(err.Error(), recursion) {
-		fault.Message, fault.cause = tooDeep+": "+ErrLimit.Error(), ErrLimit
+		fault.Message, fault.cause = tooDeep+": "+chart.ErrLimit.Error(), chart.ErrLimit
 	}
 	for name := range durations() {
 		if strings.Contains(text, `function "`+name+`" not defined`) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/subprocess"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 const configMap = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
@@ -188,19 +189,19 @@ func TestLimitsEndARendering(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		template string
-		limits   Limits
+		limits   limits
 		want     string
 	}{
-		"time":     {`{{ range 20000000 }}{{ end }}`, Limits{RenderTime: 20 * time.Millisecond}, "of CPU time"},
-		"memory":   {`{{ len (repeat 200000000 "x") }}`, Limits{Memory: 128 << 20}, "needs more than 128 MiB of memory"},
-		"stack":    {countdown("template", 60_000), Limits{}, tooDeep},
-		"includes": {countdown("include", 1_010), Limits{}, tooDeep},
+		"time":     {`{{ range 20000000 }}{{ end }}`, limits{RenderTime: 20 * time.Millisecond}, "of CPU time"},
+		"memory":   {`{{ len (repeat 200000000 "x") }}`, limits{Memory: 128 << 20}, "needs more than 128 MiB of memory"},
+		"stack":    {countdown("template", 60_000), limits{}, tooDeep},
+		"includes": {countdown("include", 1_010), limits{}, tooDeep},
 	} {
 		t.Run(name, func(t *testing.T) {
 			req := request(chartOf(t, map[string]string{"templates/a.yaml": test.template}))
-			req.Limits = test.limits
+			req.limits = test.limits
 			_, err := new(Engine).Render(t.Context(), req)
-			if !errors.Is(err, ErrLimit) || Temporary(err) || len(err.Error()) > 500 {
+			if !errors.Is(err, chart.ErrLimit) || Temporary(err) || len(err.Error()) > 500 {
 				t.Fatalf("got %v", err)
 			}
 			contains(t, err.Error(), "chart demo 1.0.0: ", test.want)
@@ -210,8 +211,8 @@ func TestLimitsEndARendering(t *testing.T) {
 
 // A rendering whose child process was killed or got no CPU time is worth a retry.
 func TestLostChildIsTemporary(t *testing.T) {
-	j := &job{Request: Request{Chart: &Chart{Name: "web"}}}
-	if err := j.stopped(subprocess.ErrUnavailable); !Temporary(err) || errors.Is(err, ErrLimit) {
+	j := &job{Request: Request{Chart: &chart.Chart{Name: "web"}}}
+	if err := j.stopped(subprocess.ErrUnavailable); !Temporary(err) || errors.Is(err, chart.ErrLimit) {
 		t.Errorf("got %v", err)
 	}
 }
@@ -229,8 +230,8 @@ func TestCanceledRenderingEnds(t *testing.T) {
 
 func TestOutputIsLimited(t *testing.T) {
 	req := request(chartOf(t, map[string]string{"templates/a.yaml": configMap + `data: {x: "{{ repeat 3000 "x" }}"}`}))
-	req.Limits = Limits{OutputBytes: 1000}
-	if _, err := new(Engine).Render(t.Context(), req); !errors.Is(err, ErrLimit) {
+	req.limits = limits{OutputBytes: 1000}
+	if _, err := new(Engine).Render(t.Context(), req); !errors.Is(err, chart.ErrLimit) {
 		t.Fatalf("got %v", err)
 	}
 }
@@ -245,7 +246,7 @@ func TestNamesAreChecked(t *testing.T) {
 	} {
 		req := request(chartOf(t, map[string]string{"templates/a.yaml": configMap}))
 		change(&req)
-		var invalid *InvalidError
+		var invalid *chart.InvalidError
 		if _, err := new(Engine).Render(t.Context(), req); !errors.As(err, &invalid) {
 			t.Errorf("%+v: got %v", req.ReleaseName, err)
 		}

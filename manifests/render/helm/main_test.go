@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -31,12 +32,12 @@ func fixture(t *testing.T, name string) map[string]string {
 }
 
 // chartOf returns a chart with the given files. Without a Chart.yaml it is demo 1.0.0.
-func chartOf(t *testing.T, files map[string]string) *Chart {
+func chartOf(t *testing.T, files map[string]string) *chart.Chart {
 	t.Helper()
 	if files["Chart.yaml"] == "" {
 		files["Chart.yaml"] = "apiVersion: v2\nname: demo\nversion: 1.0.0\n"
 	}
-	c, err := FromArchive(charttest.Pack(files), Limits{})
+	c, err := chart.FromArchive(charttest.Pack(files), chart.Limits{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,7 +55,7 @@ func inRepository(trees map[string]map[string]string) fstest.MapFS {
 	return all
 }
 
-func request(c *Chart) Request {
+func request(c *chart.Chart) Request {
 	return Request{Chart: c, Unit: "unit", ReleaseName: "demo", Namespace: "shop", KubeVersion: "v1.36.3", IncludeCRDs: true}
 }
 

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/release"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // Engine runs the templates of charts. It can start them before Render needs their output, and keep that on disk.
@@ -65,10 +66,10 @@ const later = (365+31)*24*time.Hour + time.Hour + time.Minute + time.Second
 
 // run returns the stored output of a task, or runs it twice.
 func (e *Engine) run(ctx context.Context, j *job, t task) (o outcome) {
-	files := cache{dir: e.CacheDir, most: maxCacheBytes}
+	files := chart.NewCache(e.CacheDir)
 	// The function date of templates takes the present time for a missing one, and cannot be watched. So output expires each day.
 	key := fmt.Sprint(program(), t.key(), j.APIVersions, t.Now.Format(time.DateOnly))
-	_, stored := files.recall(key, j.limits.OutputBytes)
+	_, stored := files.Recall(key, j.limits.OutputBytes)
 	if err := gob.NewDecoder(bytes.NewReader(stored)).Decode(&o.output); err == nil {
 		return o
 	}
@@ -85,7 +86,7 @@ func (e *Engine) run(ctx context.Context, j *job, t task) (o outcome) {
 	case e.CacheDir != "" && !o.Clock:
 		var encoded bytes.Buffer
 		if gob.NewEncoder(&encoded).Encode(o.output) == nil {
-			files.remember(key, "", encoded.Bytes())
+			files.Remember(key, "", encoded.Bytes())
 		}
 	}
 	return o
@@ -94,12 +95,12 @@ func (e *Engine) run(ctx context.Context, j *job, t task) (o outcome) {
 // key identifies all that templates see, apart from the time and Request.APIVersions.
 func (t task) key() string {
 	sum := sha256.New()
-	for _, f := range t.Files {
+	for _, f := range t.Request.Chart.Files {
 		fmt.Fprintf(sum, "%q %x\n", f.Name, sha256.Sum256(f.Data))
 	}
-	chart := t.Request.Chart
-	t.Files, t.Now, t.Request.Chart, t.Request.APIVersions = nil, time.Time{}, nil, nil
-	fmt.Fprintf(sum, "%s %#v", chart, t)
+	fmt.Fprint(sum, t.Request.Chart)
+	t.Now, t.Request.Chart, t.Request.APIVersions = time.Time{}, nil, nil
+	fmt.Fprintf(sum, "%#v", t)
 	return string(sum.Sum(nil))
 }
 

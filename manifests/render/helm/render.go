@@ -1,7 +1,6 @@
 package helm
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -20,12 +19,14 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/subprocess"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // Request is a request to render a chart.
 type Request struct {
-	Chart *Chart
+	Chart *chart.Chart
 	// Unit is the name of the unit that the objects belong to.
 	Unit string
 	// ReleaseName and Namespace are the values that templates see.
@@ -78,9 +79,8 @@ type Request struct {
 	Lookup func(manifests.ID) (Existing, bool)
 	// Now returns the time that templates see during one rendering; nil for the system clock.
 	Now func() time.Time
-	// Limits are the limits of the rendering. If all are 0, those with which the chart was read
-	// apply.
-	Limits Limits
+
+	limits limits
 }
 
 // Result is the result of a rendering.
@@ -113,8 +113,8 @@ type LeftOut struct {
 }
 
 // Render returns the objects of a release. It runs the templates twice, the second time with a later clock. The objects
-// are those of the first run. Errors about content are *TemplateError, *ValuesError, *InvalidError,
-// *manifests.Problem, or wrap ErrLimit.
+// are those of the first run. Errors about content are *TemplateError, *ValuesError, *chart.InvalidError,
+// *manifests.Problem, or wrap chart.ErrLimit.
 func (e *Engine) Render(ctx context.Context, req Request) (*Result, error) {
 	j := newJob(req)
 	if err := j.check(); err != nil {
@@ -128,7 +128,8 @@ func (e *Engine) Render(ctx context.Context, req Request) (*Result, error) {
 }
 
 func newJob(req Request) *job {
-	j := &job{Request: req, limits: cmp.Or(req.Limits, req.Chart.limits).withDefaults()}
+	j := &job{Request: req}
+	j.limits = j.limits.withDefaults()
 	j.hidden.Add(req.Redact...)
 	if j.Now == nil {
 		j.Now = time.Now
@@ -139,8 +140,7 @@ func newJob(req Request) *job {
 // job is the state of one call of Render.
 type job struct {
 	Request
-	limits Limits
-	hidden secrets
+	hidden text.Secrets
 	// existing has what lookup finds, as JSON.
 	existing map[manifests.ID][]byte
 }
@@ -150,21 +150,24 @@ const longestName = 53
 
 func (j *job) check() error {
 	if problems := content.IsDNS1123Subdomain(j.ReleaseName); len(problems) > 0 || len(j.ReleaseName) > longestName {
-		return invalidf("%s: %q is not a valid release name: "+
+		return chart.Invalidf("%s: %q is not a valid release name: "+
 			"use at most %d lowercase letters, digits, - and .", j.Chart, printable(j.ReleaseName), longestName)
 	}
 	if problems := content.IsDNS1123Label(j.Namespace); j.Namespace != "" && len(problems) > 0 {
-		return invalidf("%s: %q is not a valid namespace name", j.Chart, printable(j.Namespace))
+		return chart.Invalidf("%s: %q is not a valid namespace name", j.Chart, printable(j.Namespace))
 	}
 	return nil
 }
 
+// masked removes secrets and control characters from a text.
+func (j *job) masked(s string) string { return printable(j.hidden.Mask(s)) }
+
 // shown returns an error without secrets.
 func (j *job) shown(err error) error {
-	if len(j.hidden.Secrets) == 0 {
+	if len(j.hidden) == 0 {
 		return err
 	}
-	text := j.hidden.clean(err.Error())
+	text := j.masked(err.Error())
 	var template *TemplateError
 	var values *ValuesError
 	switch {
@@ -172,16 +175,16 @@ func (j *job) shown(err error) error {
 		return err
 	case errors.As(err, &template):
 		redacted := *template
-		redacted.Message = j.hidden.clean(template.Message)
+		redacted.Message = j.masked(template.Message)
 		return &redacted
 	case errors.As(err, &values):
 		faults := make([]string, len(values.Faults))
 		for i, f := range values.Faults {
-			faults[i] = j.hidden.clean(f)
+			faults[i] = j.masked(f)
 		}
 		return &ValuesError{Chart: values.Chart, Faults: faults}
 	}
-	return &InvalidError{Message: text}
+	return &chart.InvalidError{Message: text}
 }
 
 // output is the output of the engine.
@@ -200,24 +203,24 @@ type output struct {
 
 // templates runs the engine. It has no limits of time and memory, so only the child process calls it.
 func (j *job) templates(now time.Time, out *output) error {
-	c, err := j.Chart.load()
+	c, err := j.Chart.Load()
 	if err != nil {
 		return err
 	}
 	j.versioned(c)
-	if err := complete(j.Chart, c); err != nil {
+	if err := j.Chart.Complete(c); err != nil {
 		return err
 	}
 	switch c.Metadata.Type {
 	case "", "application":
 	case "library":
-		return invalidf("%s is a library chart, which cannot be installed", j.Chart)
+		return chart.Invalidf("%s is a library chart, which cannot be installed", j.Chart)
 	default:
-		return invalidf("%s has the type %q, which is neither application nor library", j.Chart, printable(c.Metadata.Type))
+		return chart.Invalidf("%s has the type %q, which is neither application nor library", j.Chart, printable(c.Metadata.Type))
 	}
 	values, own := j.values(), copied(c.Values)
 	if err := helmutil.ProcessDependencies(c, values); err != nil {
-		return invalidf("%s: its dependencies cannot be processed: %s", j.Chart, printable(err.Error()))
+		return chart.Invalidf("%s: its dependencies cannot be processed: %s", j.Chart, printable(err.Error()))
 	}
 	observed := observations{existing: j.existing}
 	out.CRDs = c.CRDObjects()
@@ -245,7 +248,7 @@ func (j *job) templates(now time.Time, out *output) error {
 	out.Warnings, out.Clock = append(out.Warnings, observed.warnings(j.Chart.String())...), observed.clock
 	notes := out.Templates[path.Join(c.Name(), "templates", "NOTES.txt")]
 	if out.Summary, err = json.Marshal(chartSummary{Metadata: c.Metadata, Values: own, Notes: notes}); err != nil {
-		return invalidf("%s has default values that cannot be written as JSON", j.Chart)
+		return chart.Invalidf("%s has default values that cannot be written as JSON", j.Chart)
 	}
 	return nil
 }
@@ -258,7 +261,7 @@ func (j *job) merged(c *helmchart.Chart, values map[string]any, out *output) (co
 		return nil, err
 	}
 	if c.Metadata.KubeVersion != "" && !helmutil.IsCompatibleRange(c.Metadata.KubeVersion, caps.KubeVersion.String()) {
-		return nil, invalidf("%s requires Kubernetes %s, but the cluster has %s: use another version of the chart",
+		return nil, chart.Invalidf("%s requires Kubernetes %s, but the cluster has %s: use another version of the chart",
 			j.Chart, printable(c.Metadata.KubeVersion), caps.KubeVersion.Version)
 	}
 	release := common.ReleaseOptions{Name: j.ReleaseName, Namespace: j.Namespace, Revision: 1, IsInstall: true}

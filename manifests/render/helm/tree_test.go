@@ -1,6 +1,7 @@
 package helm
 
 import (
+	"context"
 	"errors"
 	"os"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 func TestChartInTheRepository(t *testing.T) {
@@ -17,10 +19,10 @@ func TestChartInTheRepository(t *testing.T) {
 	web["templates/lines.yaml.bak"] = "not: even yaml: ["
 	web["secret/key"] = "x"
 	files := inRepository(map[string]map[string]string{"charts/web": web})
-	if !IsChart(files, "charts/web") || IsChart(files, "charts") {
+	if !chart.IsChart(files, "charts/web") || chart.IsChart(files, "charts") {
 		t.Error("which directory is a chart?")
 	}
-	c, err := FromFS(t.Context(), files, "charts/web/", TreeOptions{})
+	c, err := chart.FromFS(t.Context(), files, "charts/web/", chart.TreeOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +49,9 @@ const app = "apiVersion: v2\nname: app\nversion: 1.0.0\ndependencies:\n"
 
 func TestMissingDependenciesAreFetched(t *testing.T) {
 	s := charttest.New(t)
-	versions(s, "1.0.0", "1.1.0", "1.2.0")
+	for _, version := range []string{"1.0.0", "1.1.0", "1.2.0"} {
+		s.Add(demoArchive(version))
+	}
 	dependency := "  - {name: demo, version: 1.x, repository: " + s.Repository() + "}\n"
 	lock := "dependencies: [{name: demo, version: 1.1.0, repository: " + s.Repository() + "}]\n"
 	files := inRepository(map[string]map[string]string{
@@ -63,9 +67,8 @@ func TestMissingDependenciesAreFetched(t *testing.T) {
 			"Chart.yaml": "apiVersion: v2\nname: free\nversion: 1.5.0\n", "templates/a.yaml": configMap + "data: {version: free}\n",
 		},
 	})
-	f := &Fetcher{}
 	for dir, want := range map[string]string{"app": "1.1.0", "free": "1.2.0", "local": "free", "packed": "1.0.0"} {
-		c, err := FromFS(t.Context(), files, dir, TreeOptions{Fetch: f.Fetch})
+		c, err := chart.FromFS(t.Context(), files, dir, chart.TreeOptions{Fetch: download})
 		if err != nil {
 			t.Errorf("%s: %v", dir, err)
 			continue
@@ -78,12 +81,12 @@ func TestMissingDependenciesAreFetched(t *testing.T) {
 	for dir, want := range map[string]string{
 		"none": "has no repository in Chart.yaml", "alias": "is an alias", "out": "leaves the repository", "loop": "nested deeper than 10", "parts": "has no Chart.yaml",
 	} {
-		_, err := FromFS(t.Context(), files, dir, TreeOptions{Fetch: f.Fetch})
+		_, err := chart.FromFS(t.Context(), files, dir, chart.TreeOptions{Fetch: download})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v", dir, err)
 		}
 	}
-	if _, err := FromFS(t.Context(), files, "app", TreeOptions{}); err == nil || !strings.Contains(err.Error(), "charts are not fetched here") {
+	if _, err := chart.FromFS(t.Context(), files, "app", chart.TreeOptions{}); err == nil || !strings.Contains(err.Error(), "charts are not fetched here") {
 		t.Errorf("got %v", err)
 	}
 }
@@ -97,16 +100,17 @@ func demoArchive(version string) []byte {
 
 func TestDependencyCredentials(t *testing.T) {
 	s := charttest.New(t)
-	versions(s, "1.0.0")
+	const username, password = "reader", "canary"
+	s.Add(demoArchive("1.0.0"))
 	s.RequireBasic(username, password)
 	files := inRepository(map[string]map[string]string{"app": {"Chart.yaml": app + "  - {name: demo, version: 1.x, repository: " + s.Repository() + "}\n"}})
-	auth := func(repository string) (Auth, bool, error) {
+	auth := func(repository string) (chart.Auth, bool, error) {
 		if repository != s.Repository() {
 			t.Errorf("asked for the credentials of %s", repository)
 		}
-		return Auth{Username: username, Password: password}, false, nil
+		return chart.Auth{Username: username, Password: password}, false, nil
 	}
-	if _, err := FromFS(t.Context(), files, "app", TreeOptions{Fetch: new(Fetcher).Fetch, Auth: auth}); err != nil {
+	if _, err := chart.FromFS(t.Context(), files, "app", chart.TreeOptions{Fetch: download, Auth: auth}); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -134,15 +138,15 @@ func TestLinksStayInTheRepository(t *testing.T) {
 	root, err := os.OpenRoot(dir)
 	must(err)
 	defer func() { _ = root.Close() }()
-	c, err := FromFS(t.Context(), root.FS(), "good", TreeOptions{})
+	c, err := chart.FromFS(t.Context(), root.FS(), "good", chart.TreeOptions{})
 	must(err)
 	if n := len(rendered(t, request(c)).Objects); n != 1 {
 		t.Errorf("%d objects", n)
 	}
-	if _, err := FromFS(t.Context(), root.FS(), "bad", TreeOptions{}); err == nil || strings.Contains(err.Error(), "canary\n") {
+	if _, err := chart.FromFS(t.Context(), root.FS(), "bad", chart.TreeOptions{}); err == nil || strings.Contains(err.Error(), "canary\n") {
 		t.Errorf("a link out of the tree: %v", err)
 	}
-	if _, err := FromFS(t.Context(), root.FS(), "round", TreeOptions{}); err == nil {
+	if _, err := chart.FromFS(t.Context(), root.FS(), "round", chart.TreeOptions{}); err == nil {
 		t.Error("a link in a circle was read")
 	}
 }
@@ -151,9 +155,17 @@ func TestTreesAreLimited(t *testing.T) {
 	files := inRepository(map[string]map[string]string{"app": {
 		"Chart.yaml": "apiVersion: v2\nname: app\nversion: 1.0.0\n", "a": strings.Repeat("x", 1000), "b": "",
 	}})
-	for name, limits := range map[string]Limits{"files": {Files: 2}, "bytes": {ExpandedBytes: 500}} {
-		if _, err := FromFS(t.Context(), files, "app", TreeOptions{Limits: limits}); !errors.Is(err, ErrLimit) {
+	for name, limits := range map[string]chart.Limits{"files": {Files: 2}, "bytes": {ExpandedBytes: 500}} {
+		if _, err := chart.FromFS(t.Context(), files, "app", chart.TreeOptions{Limits: limits}); !errors.Is(err, chart.ErrLimit) {
 			t.Errorf("%s: got %v", name, err)
 		}
 	}
+}
+
+func download(ctx context.Context, ref chart.Ref) (*chart.Chart, error) {
+	got, err := new(chart.Fetcher).Fetch(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	return got.Chart, nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/defect"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 // mostValues limits the size of a values file.
@@ -80,16 +81,16 @@ func (v Values) Merge() (map[string]any, error) {
 // ParseValues parses a values file. Several documents are merged in order.
 func ParseValues(name string, data []byte) (values map[string]any, err error) {
 	if len(data) > mostValues {
-		return nil, fmt.Errorf("%s: values are larger than %d bytes: %w", name, mostValues, ErrLimit)
+		return nil, fmt.Errorf("%s: values are larger than %d bytes: %w", name, mostValues, chart.ErrLimit)
 	}
 	defer func() {
 		if p := recover(); p != nil {
-			values, err = nil, &InvalidError{Message: name + ": cannot be parsed"}
+			values, err = nil, &chart.InvalidError{Message: name + ": cannot be parsed"}
 		}
 	}()
 	values, err = helmloader.LoadValues(bytes.NewReader(data))
 	if err != nil {
-		return nil, invalidf("%s is not a valid values file: %s", name, yamlReason(err))
+		return nil, chart.Invalidf("%s is not a valid values file: %s", name, yamlReason(err))
 	}
 	return values, nil
 }
@@ -141,7 +142,7 @@ func listSafe(value string) string {
 
 // guarded calls a parser of parameters. It drops the parser's error, because it contains the value.
 func guarded(name string, parse func() error) (err error) {
-	fault := invalidf("parameter %s cannot be set: "+
+	fault := chart.Invalidf("parameter %s cannot be set: "+
 		"its name must be a path such as a.b or a[0], and must fit the type of the other values",
 		printable(name))
 	defer func() {

@@ -7,6 +7,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
 
 func TestValuesInHelmsOrder(t *testing.T) {
@@ -83,8 +85,8 @@ func TestValuesErrorsContainNoValue(t *testing.T) {
 		"wrong way": {Inline: map[string]any{"a": "text"}, Parameters: []Parameter{{Name: "a.b", Value: "canary"}}},
 	} {
 		_, err := values.Merge()
-		var invalid *InvalidError
-		if !errors.As(err, &invalid) && !errors.Is(err, ErrLimit) {
+		var invalid *chart.InvalidError
+		if !errors.As(err, &invalid) && !errors.Is(err, chart.ErrLimit) {
 			t.Errorf("%s: got %v", name, err)
 		} else if strings.Contains(err.Error(), "canary") {
 			t.Errorf("%s: the value is shown: %v", name, err)

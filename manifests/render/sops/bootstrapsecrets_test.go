@@ -9,7 +9,7 @@ import (
 	upstream "github.com/getsops/sops/v3"
 
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // TestPlainPathsAreDecryptedWithBootstrapSecrets checks that a state path without a Flux definition
@@ -22,7 +22,7 @@ func TestPlainPathsAreDecryptedWithBootstrapSecrets(t *testing.T) {
 		return gitops.BootstrapSecret{Kind: "Secret", Namespace: "flux-system", Name: name, Data: data}
 	}
 	expanded := func(content string, secrets ...gitops.BootstrapSecret) (*gitops.Result, error) {
-		snap := &source.Snapshot{FS: fstest.MapFS{"state/s.yaml": {Data: []byte(content), Mode: 0o644}}, URL: "test", Commit: strings.Repeat("c", 40)}
+		snap := &git.Snapshot{FS: fstest.MapFS{"state/s.yaml": {Data: []byte(content), Mode: 0o644}}, URL: "test", Commit: strings.Repeat("c", 40)}
 		return gitops.Expand(t.Context(), snap, []string{"state"}, gitops.Options{BootstrapSecrets: secrets})
 	}
 	broken := bootstrap("broken", map[string][]byte{"x.agekey": []byte("no key")})
@@ -79,7 +79,7 @@ func TestClusterPathIsDecrypted(t *testing.T) {
 		}
 		o := gitops.Options{BootstrapSecrets: test.keys}
 		o.Variables = map[string]string{"CLUSTER_NAME": "dev"}
-		result, err := gitops.RenderDirectory(t.Context(), &source.Snapshot{FS: files}, "capi", "dev", o)
+		result, err := gitops.RenderDirectory(t.Context(), &git.Snapshot{FS: files}, "capi", "dev", o)
 		got := fmt.Sprint(err)
 		if err == nil {
 			got = fmt.Sprint(result.Objects[0].GetName(), " ", result.Objects[0].Object["stringData"])

@@ -10,7 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 func rendered(files map[string]string, d render.Decrypter) (*render.Result, error) {
@@ -18,7 +18,7 @@ func rendered(files map[string]string, d render.Decrypter) (*render.Result, erro
 	for name, content := range files {
 		tree[name] = &fstest.MapFile{Data: []byte(content), Mode: 0o644}
 	}
-	snap := &source.Snapshot{FS: tree, URL: "test", Commit: strings.Repeat("c", 40)}
+	snap := &git.Snapshot{FS: tree, URL: "test", Commit: strings.Repeat("c", 40)}
 	return render.Render(context.Background(), snap, nil, render.Options{Decrypt: d})
 }
 

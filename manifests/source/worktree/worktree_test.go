@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 )
 
@@ -38,7 +38,7 @@ ln -s a/changed link && mkfifo pipe`)
 	if err := worktree.SetAddresses(to, tree.Addresses()); err != nil {
 		t.Fatal(err)
 	}
-	snapshot, err := source.Fetch(t.Context(), source.Options{URL: to})
+	snapshot, err := git.Fetch(t.Context(), git.Options{URL: to})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +79,7 @@ git -c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -q
 		if out, err := change.CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, out)
 		}
-		snapshot, err := source.Directory(root)
+		snapshot, err := git.Directory(root)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source/chart"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
@@ -212,7 +212,7 @@ func (j *Jobs) recordRecheck(ctx context.Context, o recovery.Observation) error 
 func (j *Jobs) renderAgain(ctx context.Context, a action.Attempt) (any, error) {
 	run := a.Run
 	m, err := j.Renderer.Render(j.ForRendering(ctx, a), recovery.ScopeOf(run), run.Status.Pinned.Commit)
-	if errors.Is(err, helm.ErrLimit) || err != nil && recovery.DeletionRequested(run) {
+	if errors.Is(err, chart.ErrLimit) || err != nil && recovery.DeletionRequested(run) {
 		// The same commit was rendered before, so the error may pass, and the cluster must come
 		// back: try again until the phase times out.
 		return nil, fmt.Errorf("render commit %.12s again: %s", run.Status.Pinned.Commit, err.Error())

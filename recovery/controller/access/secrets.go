@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -151,10 +152,10 @@ func (a *Access) BootstrapSecretData(ctx context.Context, scope recovery.Scope) 
 }
 
 // Mirrors returns the mirrors of the plan with their credentials.
-func (a *Access) Mirrors(ctx context.Context, scope recovery.Scope) ([]gitops.Mirror, error) {
-	var out []gitops.Mirror
+func (a *Access) Mirrors(ctx context.Context, scope recovery.Scope) (source.Mirrors, error) {
+	var out source.Mirrors
 	for i, m := range scope.Spec.DependencyMirrors {
-		mirror := gitops.Mirror{From: m.From, To: m.To}
+		mirror := source.Mirror{From: m.From, To: m.To}
 		if m.SecretRef != nil {
 			s, err := a.Secret(ctx, scope, m.SecretRef.Name, fmt.Sprintf("spec.dependencyMirrors[%d].secretRef", i))
 			if err != nil {

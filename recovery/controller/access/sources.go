@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -33,19 +33,19 @@ func (a *Access) Source(ctx context.Context, scope recovery.Scope, src v1beta1.G
 	if err != nil {
 		return engine.Access{}, err
 	}
-	found.Verify = source.VerifyFrom(source.VerifyMode(src.Verify.Mode), keys.Data)
+	found.Verify = git.VerifyFrom(git.VerifyMode(src.Verify.Mode), keys.Data)
 	return found, nil
 }
 
 func (a *Access) credentials(
 	ctx context.Context, scope recovery.Scope, ref *v1beta1.LocalSecretReference, field string,
-) (source.Auth, error) {
+) (git.Auth, error) {
 	if ref == nil {
-		return source.Auth{}, nil
+		return git.Auth{}, nil
 	}
 	s, err := a.Secret(ctx, scope, ref.Name, field)
 	if err != nil {
-		return source.Auth{}, err
+		return git.Auth{}, err
 	}
-	return source.AuthFrom(s.Data), nil
+	return git.AuthFrom(s.Data), nil
 }

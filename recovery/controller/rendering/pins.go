@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -18,29 +18,18 @@ func (m *Result) PinSources(p *v1beta1.PinnedInputs) {
 
 // sources returns the charts and the other sources that were fetched.
 func (m *Result) sources() (pins []v1beta1.PinnedSource) {
-	for _, c := range m.Rendered.Charts {
-		pins = append(pins, v1beta1.PinnedSource{
-			URL: c.Repository, Chart: c.Name, Requested: c.Requested, Version: c.Version, Revision: c.Manifest, Digest: c.Digest,
-		})
-	}
-	for _, s := range m.Rendered.Sources {
-		pins = append(pins, v1beta1.PinnedSource{URL: s.URL, Requested: s.Requested, Revision: s.Revision, Digest: s.Digest})
+	for _, p := range m.Rendered.Pins {
+		pins = append(pins, v1beta1.PinnedSource(p))
 	}
 	return pins
 }
 
-// splitPins is the reverse of Result.sources. Helm loads no chart without a version.
-func splitPins(pins []v1beta1.PinnedSource) (charts []gitops.ChartPin, others []gitops.SourcePin) {
-	for _, p := range pins {
-		if p.Version == "" {
-			others = append(others, gitops.SourcePin{URL: p.URL, Requested: p.Requested, Revision: p.Revision, Digest: p.Digest})
-			continue
-		}
-		charts = append(charts, gitops.ChartPin{
-			Repository: p.URL, Name: p.Chart, Requested: p.Requested, Version: p.Version, Manifest: p.Revision, Digest: p.Digest,
-		})
+// pinsOf is the reverse of Result.sources.
+func pinsOf(sources []v1beta1.PinnedSource) (pins []source.Pin) {
+	for _, s := range sources {
+		pins = append(pins, source.Pin(s))
 	}
-	return charts, others
+	return pins
 }
 
 // Pin returns a scope that renders with the same charts and sources.

@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
@@ -113,11 +114,11 @@ func (r *Renderer) request(
 	}
 	if commit != "" {
 		request.Frozen, request.Ref = frozen, scope.Ref
-		request.Charts, request.Sources = splitPins(scope.Sources)
+		request.Pins = pinsOf(scope.Sources)
 	}
 	if from != nil {
 		request.Replay, request.ReplayName, request.Commit, request.Ref = from.Inputs, from.Name, from.Commit, from.Ref
-		request.Charts, request.Sources = splitPins(from.Sources)
+		request.Pins = pinsOf(from.Sources)
 	} else if request.Mirrors, err = r.Mirrors(ctx, scope); err != nil {
 		return request, err
 	}
@@ -151,10 +152,10 @@ func (r *Renderer) RenderFrozen(
 
 // checked refuses a rendering that no run can use.
 func checked(scope recovery.Scope, request engine.RenderRequest, rendered *engine.Rendered) (*Result, error) {
-	if len(rendered.Charts) > mostCharts {
+	if charts := len(source.Charts(rendered.Pins)); charts > mostCharts {
 		return nil, recovery.Faultf(v1beta1.ReasonStateInvalid,
 			"commit %s needs %d charts (limit %d); split the plan, or commit charts to the repository",
-			rendered.Commit, len(rendered.Charts), mostCharts)
+			rendered.Commit, charts, mostCharts)
 	}
 	if len(rendered.State) == 0 {
 		return nil, recovery.Faultf(v1beta1.ReasonStateInvalid, "commit %s has no objects in the paths of spec.state", rendered.Commit)

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 // ParseFile reads and parses the file that a flag names.
@@ -52,7 +52,7 @@ func ReadAtMost(file string, limit int) ([]byte, error) {
 // WriteWhole writes a file completely or not at all.
 func WriteWhole(file string, content []byte) error {
 	if err := os.WriteFile(file+".next", content, 0o600); err != nil {
-		return render.PathCause(err) // the user does not know the name of the temporary file
+		return tree.PathCause(err) // the user does not know the name of the temporary file
 	}
 	return os.Rename(file+".next", file)
 }

@@ -15,16 +15,15 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
-	"github.com/refloat-dev/refloat/cmd/refloat/internal/repo"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/promotion"
-
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 type promoteOptions struct {
@@ -41,8 +40,8 @@ type promotionView struct {
 	Current    string                `json:"current,omitempty"`
 	Candidates []promotion.Candidate `json:"candidates,omitempty"`
 	// Commit is the commit to promote; empty if there is none.
-	Commit  string            `json:"commit,omitempty"`
-	Commits []source.LogEntry `json:"commits,omitempty"`
+	Commit  string         `json:"commit,omitempty"`
+	Commits []git.LogEntry `json:"commits,omitempty"`
 	// Objects is nil if the cluster could not be compared.
 	Objects  *difference `json:"objects,omitempty"`
 	Promoted bool        `json:"promoted"`
@@ -66,7 +65,7 @@ Exit codes: 0 the commit can be or was promoted, or the plan already has it; 1 r
 			if o.approve && o.commit == "" {
 				return cli.UsageError("--approve requires --commit. To find the commit: refloat cluster promote %s", args[0])
 			}
-			if o.commit != "" && !repo.FullCommit.MatchString(o.commit) {
+			if o.commit != "" && !source.FullCommit.MatchString(o.commit) {
 				return cli.UsageError("--commit must be the full hash of a commit, not %q", o.commit)
 			}
 			return o.run(cmd.Context(), env, args[0])
@@ -134,7 +133,7 @@ func (o *promoteOptions) promote(ctx context.Context, env cli.Env, c client.Clie
 	}
 	if !preview.Forward && !o.rollback {
 		return fmt.Errorf("commit %.12s does not contain commit %.12s of plan %s, or is more than %d commits ahead of it. "+
-			"To promote it anyway, add --rollback", to.Commit, v.Current, v.Plan, source.LogDepth)
+			"To promote it anyway, add --rollback", to.Commit, v.Current, v.Plan, git.LogDepth)
 	}
 	standbys, err := promotion.Standbys(ctx, c, plan, to.Commit)
 	env.SayEach("warning: plan %s takes over in a failover, but does not have this commit; promote it, too", standbys)

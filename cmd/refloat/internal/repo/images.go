@@ -40,7 +40,7 @@ func (f *imageFlags) add(flags *pflag.FlagSet) {
 
 // show checks and prints the images of a rendered commit.
 func (f *imageFlags) show(ctx context.Context, env cli.Env, o *planOptions, rendered *preview, commit string) error {
-	query := images.Query{Offline: o.state.offline || assets.Offline(), Mirror: engine.ImageMirrors(rendered.options.Helm.Mirrors)}
+	query := images.Query{Offline: o.state.offline || assets.Offline(), Mirror: engine.ImageMirrors(rendered.options.Sources.Mirrors)}
 	if f.platform != (images.Platform{}) {
 		query.Nodes = func() []images.Platform { return []images.Platform{f.platform} }
 	}

@@ -21,7 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/lint/text"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/linter"
 )
@@ -107,7 +107,7 @@ func (o *lintOptions) list(w io.Writer) error {
 }
 
 // check fetches and checks the repository, and prints the warnings.
-func (o *lintOptions) check(ctx context.Context, env cli.Env) (*source.Snapshot, linter.Result, error) {
+func (o *lintOptions) check(ctx context.Context, env cli.Env) (*git.Snapshot, linter.Result, error) {
 	snapshot, paths, err := o.open(ctx, env, nil)
 	if err != nil {
 		return nil, linter.Result{}, err
@@ -164,7 +164,7 @@ func (o *lintOptions) secretIDs() (secrets []manifests.ID) {
 // skipped and reported.
 func (o *lintOptions) expandOptions() (gitops.Options, error) {
 	// Lint cannot read a Secret, so it uses neither the access of the plan nor a mirror that needs one.
-	o.state.own = source.Options{URL: o.git}
+	o.state.own = git.Options{URL: o.git}
 	needsSecret := func(m v1beta1.Mirror) bool { return m.SecretRef != nil }
 	options, err := o.options(slices.DeleteFunc(slices.Clone(o.spec.DependencyMirrors), needsSecret))
 	options.Screen = &gitops.Screen{}
@@ -186,7 +186,7 @@ type lintView struct {
 	*lint.Report
 }
 
-func (o *lintOptions) print(w io.Writer, snapshot *source.Snapshot, report *lint.Report) error {
+func (o *lintOptions) print(w io.Writer, snapshot *git.Snapshot, report *lint.Report) error {
 	switch o.output {
 	case "json":
 		return cli.Format("json").Write(w, lintView{Commit: snapshot.Commit, Complete: report.Unchecked() == "", Report: report})

@@ -10,7 +10,6 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -26,6 +25,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/order/text"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -126,7 +126,7 @@ func (o *planOptions) checkArgs(_ *cobra.Command, args []string) error {
 }
 
 // open fetches the repository.
-func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) (*source.Snapshot, []string, error) {
+func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) (*git.Snapshot, []string, error) {
 	if o.git != "" {
 		o.state.own.URL = o.git
 		snapshot, err := openRepository(ctx, o.git, o.ref)
@@ -147,7 +147,7 @@ func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) 
 			"Clone the repository and use --git DIR", plan.Name, secret)
 	}
 	o.state.own = engine.SourceOptions(src, engine.Access{})
-	snapshot, err := source.Fetch(ctx, o.state.own)
+	snapshot, err := git.Fetch(ctx, o.state.own)
 	if err == nil && src.Verify != nil {
 		snapshot.Warnings = append(snapshot.Warnings,
 			fmt.Sprintf("signatures are not checked, because the keys are in Secret %s of the cluster", src.Verify.SecretRef.Name))
@@ -176,51 +176,48 @@ func (o *repositoryFlags) readPlan(ctx context.Context, env cli.Env, args []stri
 	return plan, err
 }
 
-// FullCommit matches the whole hash of a commit.
-var FullCommit = regexp.MustCompile(`^[0-9a-f]{40}([0-9a-f]{24})?$`)
-
 // openRepository opens a directory, or fetches a branch, tag or commit of a URL.
-func openRepository(ctx context.Context, git, ref string) (*source.Snapshot, error) {
-	info, err := os.Stat(git)
+func openRepository(ctx context.Context, address, ref string) (*git.Snapshot, error) {
+	info, err := os.Stat(address)
 	switch {
 	case err == nil && info.IsDir() && ref == "":
-		snapshot, err := source.Directory(git)
+		snapshot, err := git.Directory(address)
 		return snapshot, cli.BadInput(err)
 	case err == nil && info.IsDir():
-		abs, err := filepath.Abs(git)
+		abs, err := filepath.Abs(address)
 		if err != nil {
 			return nil, err
 		}
-		git = "file://" + abs
-	case errors.Is(err, fs.ErrNotExist) && !strings.Contains(git, ":"):
-		return nil, cli.UsageError("--git: %q is neither a directory nor a URL", git)
+		address = "file://" + abs
+	case errors.Is(err, fs.ErrNotExist) && !strings.Contains(address, ":"):
+		return nil, cli.UsageError("--git: %q is neither a directory nor a URL", address)
 	}
-	options := source.Options{URL: git}
-	if FullCommit.MatchString(ref) {
+	options := git.Options{URL: address}
+	if source.FullCommit.MatchString(ref) {
 		options.Commit = ref
-		snapshot, err := source.Fetch(ctx, options)
-		return snapshot, unread(err, git)
+		snapshot, err := git.Fetch(ctx, options)
+		return snapshot, unread(err, address)
 	}
 	options.Branch = ref
-	snapshot, err := source.Fetch(ctx, options)
+	snapshot, err := git.Fetch(ctx, options)
 	if err != nil && ref != "" {
 		options.Branch, options.Tag = "", ref
-		if tagged, tagErr := source.Fetch(ctx, options); tagErr == nil {
+		if tagged, tagErr := git.Fetch(ctx, options); tagErr == nil {
 			return tagged, nil
 		}
 		err = noSuchRef(err, ref, info)
 	}
-	return snapshot, unread(err, git)
+	return snapshot, unread(err, address)
 }
 
 // unread returns what to do about a repository that needs credentials. They are in Secrets of the
 // management cluster, or in the Git configuration of this machine.
-func unread(err error, git string) error {
+func unread(err error, address string) error {
 	at, ok := errors.AsType[*manifests.UnreachableError](err)
 	if !ok || at.Why != manifests.Denied && at.Why != manifests.UnknownHost {
 		return cli.BadInput(err)
 	}
-	if u, err := url.Parse(git); err == nil && u.User != nil && u.Scheme != "ssh" {
+	if u, err := url.Parse(address); err == nil && u.User != nil && u.Scheme != "ssh" {
 		return cli.BadInput(at) // the credentials in the URL are wrong
 	}
 	return cli.UsageError("repository %s needs credentials. Clone it and use --git DIR", at.URL)
@@ -231,7 +228,7 @@ func noSuchRef(err error, ref string, dir fs.FileInfo) error {
 	if absent, ok := errors.AsType[*manifests.UnreachableError](err); ok && absent.Why == manifests.Absent && dir != nil {
 		return fmt.Errorf("--ref %s: %s is not a Git repository. Leave out --ref", ref, dir.Name())
 	}
-	missing, ok := errors.AsType[*source.RefNotFoundError](err)
+	missing, ok := errors.AsType[*git.RefNotFoundError](err)
 	if !ok {
 		return err
 	}
@@ -243,7 +240,7 @@ func noSuchRef(err error, ref string, dir fs.FileInfo) error {
 }
 
 // show renders the manifests and prints their order. Variables can put private values into any name.
-func (o *planOptions) show(ctx context.Context, env cli.Env, snapshot *source.Snapshot, paths []string) error {
+func (o *planOptions) show(ctx context.Context, env cli.Env, snapshot *git.Snapshot, paths []string) error {
 	rendered, err := o.render(ctx, env, snapshot, paths)
 	if err != nil {
 		return err
@@ -261,7 +258,7 @@ func (o *planOptions) show(ctx context.Context, env cli.Env, snapshot *source.Sn
 	return err
 }
 
-func (o *planOptions) showOrder(env cli.Env, snapshot *source.Snapshot, rendered *preview) error {
+func (o *planOptions) showOrder(env cli.Env, snapshot *git.Snapshot, rendered *preview) error {
 	options, cluster, changes := rendered.options, rendered.cluster, rendered.changes
 	hasBootstrapSecret := func(namespace string) bool {
 		return slices.ContainsFunc(o.existing(options), func(id manifests.ID) bool { return id.Namespace == namespace })
@@ -320,7 +317,7 @@ func (o *repositoryFlags) options(mirrors []v1beta1.Mirror) (gitops.Options, err
 	options, err := o.state.options()
 	options.AllowRemoteBases = o.remote
 	for _, m := range mirrors {
-		options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
+		options.Sources.Mirrors = append(options.Sources.Mirrors, source.Mirror{From: m.From, To: m.To})
 	}
 	return options, err
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 )
 
 // TestNoSuchRef checks that the error lists what --ref accepts, and that other errors stay the
@@ -24,7 +24,7 @@ func TestNoSuchRef(t *testing.T) {
 		dir  os.FileInfo
 		says string
 	}{
-		"neither branch nor tag": {&source.RefNotFoundError{URL: "file:///srv/a", Ref: "branch nope", Near: []string{"node"}}, dir, "Use a branch, a tag or a full commit hash; did you mean node?"},
+		"neither branch nor tag": {&git.RefNotFoundError{URL: "file:///srv/a", Ref: "branch nope", Near: []string{"node"}}, dir, "Use a branch, a tag or a full commit hash; did you mean node?"},
 		"a plain directory":      {absent, dir, "is not a Git repository. Leave out --ref"},
 		"no directory":           {absent, nil, absent.Error()},
 		"no access":              {denied, nil, denied.Error()},

@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -22,7 +22,7 @@ import (
 // clusterPath renders and checks the cluster path of a plan as far as that is possible without a
 // management cluster.
 func clusterPath(
-	ctx context.Context, snapshot *source.Snapshot, plan *v1beta1.RecoveryPlan, drill bool, o gitops.Options,
+	ctx context.Context, snapshot *git.Snapshot, plan *v1beta1.RecoveryPlan, drill bool, o gitops.Options,
 ) (*template.Manifests, error) {
 	run := &v1beta1.RecoveryRun{}
 	if drill {
@@ -53,7 +53,7 @@ func clusterPath(
 
 // cluster returns the Cluster API manifests of the plan; none without a plan.
 func (o *planOptions) cluster(
-	ctx context.Context, env cli.Env, snapshot *source.Snapshot, options gitops.Options,
+	ctx context.Context, env cli.Env, snapshot *git.Snapshot, options gitops.Options,
 ) (*engine.ClusterPath, error) {
 	if o.plan == nil {
 		return &engine.ClusterPath{}, nil
@@ -96,7 +96,7 @@ func clusterText(sources []template.Source) string {
 // lintCluster returns the manifests in the cluster path of a plan, or their errors. Errors that affect
 // only drills are warnings.
 func lintCluster(
-	ctx context.Context, snapshot *source.Snapshot, plan *v1beta1.RecoveryPlan, o gitops.Options,
+	ctx context.Context, snapshot *git.Snapshot, plan *v1beta1.RecoveryPlan, o gitops.Options,
 ) (m *template.Manifests, faults []manifests.Problem, warnings []string) {
 	if plan == nil {
 		return nil, nil, nil

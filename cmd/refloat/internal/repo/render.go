@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
@@ -81,7 +81,7 @@ type preview struct {
 }
 
 // render renders the manifests and prints the warnings.
-func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *source.Snapshot, paths []string) (*preview, error) {
+func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *git.Snapshot, paths []string) (*preview, error) {
 	options, err := o.options(o.spec.DependencyMirrors)
 	if err != nil {
 		return nil, err
@@ -95,7 +95,7 @@ func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *source.
 	if err != nil {
 		return nil, err
 	}
-	options.Helm.KubeVersion = cmp.Or(o.state.version, template.KubernetesVersion(cluster.Objects), options.Helm.KubeVersion)
+	options.KubeVersion = cmp.Or(o.state.version, template.KubernetesVersion(cluster.Objects), options.KubeVersion)
 	options.Unapplied = o.unapplied
 	rendered, err := o.state.expand(ctx, snapshot, paths, options)
 	if err != nil {

@@ -24,8 +24,10 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -41,7 +43,7 @@ type stateFlags struct {
 	// planned is what a run takes from the plan; empty without one.
 	planned engine.RenderRequest
 	// own are the options of the repository, for definitions that use another revision of it.
-	own source.Options
+	own git.Options
 }
 
 // addOutsideGit adds the flags for what a new cluster has without Git.
@@ -77,7 +79,7 @@ func (o *stateFlags) forPaths(options *gitops.Options, paths []string) {
 }
 
 // expand renders the paths of a repository.
-func (o *stateFlags) expand(ctx context.Context, snap *source.Snapshot, paths []string, options gitops.Options) (*gitops.Result, error) {
+func (o *stateFlags) expand(ctx context.Context, snap *git.Snapshot, paths []string, options gitops.Options) (*gitops.Result, error) {
 	o.forPaths(&options, paths)
 	rendered, err := gitops.Expand(ctx, snap, paths, options)
 	if err != nil {
@@ -94,7 +96,7 @@ func (o *stateFlags) options() (gitops.Options, error) {
 	if minorVersion.MatchString(o.version) {
 		o.version = "v" + strings.TrimPrefix(o.version, "v") + ".0"
 	}
-	out := gitops.Options{Helm: gitops.ChartOptions{Offline: o.offline, KubeVersion: cmp.Or(o.version, helm.DefaultKubeVersion)}}
+	out := gitops.Options{Options: render.Options{Offline: o.offline}, KubeVersion: cmp.Or(o.version, helm.DefaultKubeVersion)}
 	if o.offline {
 		out.Mode = gitops.Partial
 	}
@@ -117,14 +119,14 @@ func (o *stateFlags) options() (gitops.Options, error) {
 	}
 	for _, text := range o.mirrors {
 		from, to, ok := strings.Cut(text, "=")
-		mirror := gitops.Mirror{From: from, To: to}
+		mirror := source.Mirror{From: from, To: to}
 		if !ok {
 			return out, cli.UsageError("--mirror: write it as FROM=TO") // the text may have a password
 		}
 		if err := mirror.Check(); err != nil {
 			return out, cli.UsageError("--mirror: %w", err)
 		}
-		out.Helm.Mirrors = append(out.Helm.Mirrors, mirror)
+		out.Sources.Mirrors = append(out.Sources.Mirrors, mirror)
 	}
 	for _, file := range o.bootstrapFiles {
 		secrets, err := readBootstrapSecrets(file)
@@ -136,9 +138,9 @@ func (o *stateFlags) options() (gitops.Options, error) {
 	if o.offline {
 		return out, nil
 	}
-	out.Remotes, out.Helm.CacheOutput = &gitops.RemoteOptions{Own: o.own}, true
+	out.Sources.Own, out.CacheOutput = o.own, true
 	if dir, err := os.UserCacheDir(); err == nil { // CI jobs often have no HOME, and need no cache
-		out.Helm.CacheDir, out.Remotes.CacheDir = filepath.Join(dir, "refloat", "charts"), filepath.Join(dir, "refloat", "repositories")
+		out.Sources.ChartCacheDir, out.Sources.GitCacheDir = filepath.Join(dir, "refloat", "charts"), filepath.Join(dir, "refloat", "repositories")
 	}
 	return out, nil
 }
