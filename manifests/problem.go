@@ -1,28 +1,39 @@
 package manifests
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Problem is something in a repository that users should know or must correct. A rendering returns its warnings as
-// values, and a problem that stops it as the error *Problem.
+// values, and what stops it as the error *Problem or Problems.
 type Problem struct {
 	// Rule is the ID of the rule of lint that describes the problem. For an error, empty means an invalid manifest.
 	Rule string `json:"rule,omitempty"`
-	// Origin is empty for a warning without a rule, which names its place in the message.
-	Origin  `json:"origin,omitzero"`
+	// Severity is empty for that of the rule.
+	Severity Severity `json:"severity,omitempty"`
+	// Object is the object with the problem. It is zero if the problem is in a file.
+	Object ID `json:"object,omitzero"`
+	// Origin is empty if the message names the place, or several places.
+	Origin `json:"origin,omitzero"`
+	// Subject is the cause of the problem, for example the missing object.
+	Subject string `json:"subject,omitempty"`
 	Message string `json:"message"`
 	// Fix replaces the advice of the rule, unless it is empty.
 	Fix string `json:"fix,omitempty"`
+	// Missing is what Object needs and does not get, if that is the problem.
+	Missing ID `json:"-"`
 	// Hides is true if the problem kept a whole path from being rendered, so that objects seem to be missing.
 	Hides bool `json:"-"`
 	// Err is the cause, if callers can handle it; otherwise nil.
 	Err error `json:"-"`
 }
 
-// These are the rules of lint for problems that only a rendering sees. Package lint describes them.
+// These are the rules of lint for problems that other packages find. Package lint describes them.
 const (
 	FluxWillFail       = "flux-will-fail"
 	MetadataDropped    = "metadata-dropped"
@@ -36,12 +47,30 @@ const (
 	DependencyCycle    = "dependency-cycle"
 	MissingDependency  = "missing-dependency"
 	MissingDefinition  = "missing-definition"
+	InvalidObject      = "invalid-object"
+	OrderFault         = "order-fault"
 )
 
 // Problemf returns a problem at a place in the repository. rule may be empty for an error.
 func Problemf(rule string, at Origin, format string, args ...any) Problem {
 	at.Unit = "" // several units can render one file, and its problem is shown once
 	return Problem{Rule: rule, Origin: at, Message: fmt.Sprintf(format, args...)}
+}
+
+// ProblemAt returns an error as a problem at a place. If the error already begins with that place, it is not repeated.
+func ProblemAt(rule string, at Origin, err error) Problem {
+	p := Problemf(rule, at, "%s", strings.TrimPrefix(err.Error(), at.String()+": "))
+	p.Err = err
+	return p
+}
+
+// FindProblem returns the first problem in the chain of an error for which matches is true; nil if there is none.
+func FindProblem(err error, matches func(*Problem) bool) *Problem {
+	p, found := errors.AsType[*Problem](err)
+	if !found || matches(p) {
+		return p
+	}
+	return FindProblem(p.Err, matches)
 }
 
 // Warningf returns a warning for which lint has no rule.
@@ -58,7 +87,12 @@ func Warnings(messages ...string) (all []Problem) {
 }
 
 // Error returns the place and the message.
-func (p *Problem) Error() string { return p.Origin.String() + ": " + p.Message }
+func (p *Problem) Error() string {
+	if p.File == "" {
+		return p.Message
+	}
+	return p.Origin.String() + ": " + p.Message
+}
 
 // Unwrap returns Err.
 func (p *Problem) Unwrap() error { return p.Err }
@@ -81,6 +115,39 @@ func (p Problem) Scrubbed(scrub func(string) string) Problem {
 	return p
 }
 
+// Problems are all that stop a step, as one error.
+type Problems []Problem
+
+// Error lists the first problems, one per line, and the number of the others.
+func (all Problems) Error() string {
+	if len(all) == 1 {
+		return all[0].Error()
+	}
+	const most = 20
+	var lines []string
+	for _, p := range all {
+		lines = append(lines, strings.ReplaceAll(p.Error(), "\n", "\n  "))
+	}
+	title := "problems in the manifests"
+	if !slices.ContainsFunc(all, func(p Problem) bool { return p.Rule != MissingDefinition }) {
+		title = "CRDs are missing"
+	}
+	return fmt.Sprintf("%d %s:\n- %s", len(all), title, strings.Join(text.First(lines, most), "\n- "))
+}
+
+// Err returns the problems as an error; nil if there are none.
+func (all Problems) Err() error {
+	if len(all) == 0 {
+		return nil
+	}
+	return all
+}
+
+// Has reports whether one of the problems has a rule.
+func (all Problems) Has(rule string) bool {
+	return slices.ContainsFunc(all, func(p Problem) bool { return p.Rule == rule })
+}
+
 // Lines returns warnings or other items as users read them.
 func Lines[T fmt.Stringer](items []T) (lines []string) {
 	for _, item := range items {
@@ -93,4 +160,40 @@ func Lines[T fmt.Stringer](items []T) (lines []string) {
 func SortedWarnings(warnings []Problem) []Problem {
 	byLine := func(a, b Problem) int { return strings.Compare(a.String(), b.String()) }
 	return slices.Compact(slices.SortedFunc(slices.Values(warnings), byLine))
+}
+
+// Severity is how certain it is that a new cluster fails.
+type Severity string
+
+const (
+	// Error means that a new cluster does not start correctly.
+	Error Severity = "error"
+	// Warning means that a new cluster may not start correctly.
+	Warning Severity = "warning"
+	// Note means that a new cluster starts, but differs from what the repository suggests.
+	Note Severity = "note"
+)
+
+var weight = map[Severity]int{Note: 1, Warning: 2, Error: 3}
+
+// ParseSeverity parses the name of a severity.
+func ParseSeverity(text string) (Severity, error) {
+	if s := Severity(text); weight[s] > 0 {
+		return s, nil
+	}
+	return "", fmt.Errorf("unknown severity %q; use error, warning or note", text)
+}
+
+// Compare orders severities from Note to Error.
+func (s Severity) Compare(other Severity) int { return weight[s] - weight[other] }
+
+// AtLeast reports whether s is as severe as other, or more severe.
+func (s Severity) AtLeast(other Severity) bool { return s.Compare(other) >= 0 }
+
+// Lowered returns the next lower severity.
+func (s Severity) Lowered() Severity {
+	if s == Error {
+		return Warning
+	}
+	return Note
 }

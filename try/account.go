@@ -148,7 +148,7 @@ func (t *Trial) accountFor(name string, unknown map[string]string) File {
 func (t *Trial) pointToIdle(idle map[string]bool) {
 	for _, c := range t.Clusters {
 		for i, f := range c.Findings {
-			if id := f.Missing(); id.Name != "" {
+			if id := f.Missing; id.Name != "" {
 				if files := slices.DeleteFunc(t.survey.Defines(id.Kind, id.Name), func(name string) bool { return !idle[name] }); len(files) > 0 {
 					c.Findings[i].Fix = files[0] + " has it, but nothing deploys that file. Add it to the cluster."
 				}
@@ -177,6 +177,6 @@ func (t *Trial) warnOfIdle(idle, used map[string]bool) {
 
 // ignores reports whether .refloat.yaml ignores a rule for a file or directory.
 func (t *Trial) ignores(rule, name string) bool {
-	f := lint.Finding{Rule: rule, Origin: manifests.Origin{File: name}}
+	f := lint.Finding{Problem: manifests.Problem{Rule: rule, Origin: manifests.Origin{File: name}}}
 	return slices.ContainsFunc(t.config.Ignore, func(i lint.Ignore) bool { return i.Selects(f) })
 }

@@ -251,14 +251,9 @@ func (t *Trial) unreadFaults(c target) (faults []manifests.Problem) {
 func (t *Trial) ignoredFiles() (all []lint.Finding) {
 	for _, u := range t.survey.Unread {
 		if t.ignores(manifests.NotChecked, u.File) {
-			all = append(all, lint.Finding{
-				Rule:          manifests.NotChecked,
-				Severity:      lint.Warning,
-				Origin:        manifests.Origin{File: u.File},
-				Message:       "it is for " + u.Name(),
-				Fingerprint:   u.File,
-				IgnoredByFile: true,
-			})
+			all = append(all, lint.Finding{Fingerprint: u.File, IgnoredByFile: true, Problem: manifests.Problem{
+				Rule: manifests.NotChecked, Severity: lint.Warning, Origin: manifests.Origin{File: u.File}, Message: "it is for " + u.Name(),
+			}})
 		}
 	}
 	return all

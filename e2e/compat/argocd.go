@@ -274,8 +274,8 @@ func argoRefloat(ctx context.Context, in Input, expected Answer) (Answer, error)
 		out.Failed[argoUnit.ReplaceAllString(argoUnit.FindString(fault.Error()), "$1$2")] = fault.Error()
 	}
 	for _, s := range result.Skipped {
-		if id := s.Definition; !s.OnPurpose {
-			out.Failed[id.Kind+" "+id.Namespace+"/"+id.Name] = s.Reason
+		if id := s.Object; s.Unchecked() {
+			out.Failed[id.Kind+" "+id.Namespace+"/"+id.Name] = s.Error()
 		}
 	}
 	maps.DeleteFunc(out.Failed, func(unit, _ string) bool { return slices.Contains(expected.Skipped, unit) })

@@ -179,8 +179,8 @@ func fluxFailures(result *gitops.Result, expected Answer) map[string]string {
 		failed[unit] = fault.Error()
 	}
 	for _, s := range result.Skipped {
-		if unit := namedUnit.FindString(s.Reason); !s.OnPurpose && !slices.Contains(expected.Skipped, unit) {
-			failed[unit] = s.Reason
+		if unit := namedUnit.FindString(s.Error()); s.Unchecked() && !slices.Contains(expected.Skipped, unit) {
+			failed[unit] = s.Error()
 		}
 	}
 	for _, w := range manifests.Lines(result.Warnings) {

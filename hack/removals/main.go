@@ -48,7 +48,7 @@ func run() error {
 	return errors.Join(
 		os.WriteFile("manifests/kinds/removals/generated.tsv", []byte(table(all)), 0o644),
 		os.WriteFile("manifests/kinds/builtin/kinds.txt", []byte(kindsTable(supported(all))), 0o644),
-		os.WriteFile("manifests/apply/validity/fields.txt", []byte(fieldsTable(supported(all))), 0o644))
+		os.WriteFile("manifests/check/validate/fields.txt", []byte(fieldsTable(supported(all))), 0o644))
 }
 
 // load downloads and reads one release.

@@ -99,7 +99,7 @@ func TestUnknownControllers(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := drill.Apply(parse(t, test.in), nil, drill.Options{})
-			var refused *drill.RefusedError
+			var refused manifests.Problems
 			if !errors.As(err, &refused) {
 				t.Fatalf("not refused: %v", err)
 			}

@@ -28,7 +28,7 @@ type draft struct {
 	// gone objects are omitted from the drill.
 	gone     map[int]bool
 	changes  map[int][]Change
-	refusals []Refusal
+	refusals manifests.Problems
 	warnings []string
 }
 
@@ -68,7 +68,7 @@ func (d *draft) omit(i int, rule, why string) {
 
 func (d *draft) refuse(i int, why, instead string) {
 	o := d.objects[i]
-	d.refusals = append(d.refusals, Refusal{Object: o.ID(), Origin: o.Origin, Why: why, Instead: instead})
+	d.refusals = append(d.refusals, Refusal(o.ID(), o.Origin, why, instead))
 }
 
 // set sets a field and reports whether this changed the object. It does nothing if a parent

@@ -9,20 +9,20 @@ import (
 )
 
 // Apply returns the objects for a drill. It does not modify the given objects. The error is a
-// *RefusedError.
+// manifests.Problems.
 func Apply(objects []manifests.Object, units []manifests.Unit, o Options) (*Result, error) {
 	d := newDraft(objects, o)
 	t := newTriage(d)
 	t.workloads()
 	bootstrapSecrets(d)
 	if len(d.refusals) > 0 {
-		return nil, &RefusedError{Refusals: d.refusals}
+		return nil, d.refusals
 	}
 	t.accounts()
 	byKind(d, t)
 	unknownKinds(d)
 	if len(d.refusals) > 0 {
-		return nil, &RefusedError{Refusals: d.refusals}
+		return nil, d.refusals
 	}
 	unused(d)
 	routes(d)

@@ -175,11 +175,9 @@ func bootstrapSecrets(d *draft) {
 		runSteps(trial, 0, kinds.SharedSteps(id.GroupKind())...)
 		d.refusals = append(d.refusals, trial.refusals...)
 		for _, c := range trial.changes[0] {
-			d.refusals = append(d.refusals, Refusal{
-				Object: id, Why: "would be copied unchanged, and " + c.Why,
-				Instead: fmt.Sprintf("remove it from spec.bootstrapSecrets of the plan or move it to the repository, "+
-					"or add %s with a reason to spec.drill.overrides", entryFor(id, Keep)),
-			})
+			instead := fmt.Sprintf("remove it from spec.bootstrapSecrets of the plan or move it to the repository, "+
+				"or add %s with a reason to spec.drill.overrides", entryFor(id, Keep))
+			d.refusals = append(d.refusals, Refusal(id, manifests.Origin{}, "would be copied unchanged, and "+c.Why, instead))
 		}
 	}
 }

@@ -60,7 +60,7 @@ func TestFailedStepsRefuse(t *testing.T) {
 		t.Run(step, func(t *testing.T) {
 			ownFile(t, step)
 			_, err := drill.Apply(parse(t, database), nil, drill.Options{})
-			var refused *drill.RefusedError
+			var refused manifests.Problems
 			if !errors.As(err, &refused) || !strings.Contains(err.Error(), says) || strings.Contains(err.Error(), "geheim") {
 				t.Errorf("%v, want a refusal that says %q", err, says)
 			}

@@ -76,7 +76,7 @@ func TestOpenEgressNeedsConsentForUnknownKinds(t *testing.T) {
 		"with consent":   {Options: drill.Options{OpenEgress: true, Overrides: keep}},
 	} {
 		_, err := drill.Apply(objects, nil, test.Options)
-		if refused, _ := errors.AsType[*drill.RefusedError](err); (refused == nil) != (test.refused == 0) || refused != nil && len(refused.Refusals) != test.refused {
+		if refused, _ := errors.AsType[manifests.Problems](err); (refused == nil) != (test.refused == 0) || refused != nil && len(refused) != test.refused {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

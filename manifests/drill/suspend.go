@@ -14,7 +14,7 @@ import (
 
 // SuspendGitOps returns objects that follow no repository. An object that cannot be suspended is omitted if the
 // repository is distrusted. Otherwise it stays, because no release would bring it back. SuspendGitOps changes nothing
-// else, and does not modify the given objects. The error is a *RefusedError.
+// else, and does not modify the given objects. The error is manifests.Problems.
 func SuspendGitOps(objects []manifests.Object, units []manifests.Unit, distrusted bool) (*Result, error) {
 	d := newDraft(objects, Options{})
 	for i, o := range objects {
@@ -30,7 +30,7 @@ func SuspendGitOps(objects []manifests.Object, units []manifests.Unit, distruste
 		}
 	}
 	if len(d.refusals) > 0 {
-		return nil, &RefusedError{Refusals: d.refusals}
+		return nil, d.refusals
 	}
 	withoutFlux(d, units)
 	for _, u := range units {
@@ -75,7 +75,7 @@ func SuspendPatch(u *unstructured.Unstructured) ([]byte, error) {
 	d := newDraft([]manifests.Object{{Unstructured: u}}, Options{})
 	suspendUntilRelease(d, 0, fields)
 	if len(d.refusals) > 0 {
-		return nil, &RefusedError{Refusals: d.refusals}
+		return nil, d.refusals
 	}
 	if len(d.changes[0]) == 0 {
 		return nil, nil

@@ -3,11 +3,9 @@ package drill
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -135,28 +133,15 @@ type Result struct {
 	Warnings []string
 }
 
-// Refusal is an object that prevents a drill.
-type Refusal struct {
-	Object manifests.ID
-	Origin manifests.Origin
-	// Why is the reason why the object is dangerous.
-	Why string
-	// Instead describes how to fix the setting in the plan. It is empty if the plan has no
-	// setting for the object.
-	Instead string
-	// Action is the one to suggest for the object; empty for ScaleToZero.
-	Action Action
+// Refusal returns the problem of an object that prevents a drill. why is the reason why it is dangerous, and instead says
+// how to fix the setting in the plan.
+func Refusal(id manifests.ID, at manifests.Origin, why, instead string) manifests.Problem {
+	return manifests.Problem{Object: id, Origin: at, Message: fmt.Sprintf("%s %s: %s", id, why, instead)}
 }
 
-func (r Refusal) String() string {
-	at := r.Origin.String()
-	if at != "" {
-		at += ": "
-	}
-	if r.Instead != "" {
-		return fmt.Sprintf("%s%s %s: %s", at, r.Object, r.Why, r.Instead)
-	}
-	return fmt.Sprintf("%s%s %s, and no drill rule covers it: %s", at, r.Object, r.Why, disableOrKeep(r.Object, cmp.Or(r.Action, ScaleToZero)))
+// Uncovered is like Refusal for an object that has no setting in the plan. It suggests an action.
+func Uncovered(id manifests.ID, at manifests.Origin, why string, action Action) manifests.Problem {
+	return Refusal(id, at, why+", and no drill rule covers it", disableOrKeep(id, cmp.Or(action, ScaleToZero)))
 }
 
 // disableOrKeep returns how to set in the plan what a drill does with an object.
@@ -171,13 +156,4 @@ func entryFor(id manifests.ID, action Action) string {
 		namespace = "namespace: " + id.Namespace + ", "
 	}
 	return fmt.Sprintf("{kind: %s, %sname: %s, action: %s}", id.Kind, namespace, id.Name, action)
-}
-
-// RefusedError contains the objects that prevent a drill.
-type RefusedError struct{ Refusals []Refusal }
-
-func (e *RefusedError) Error() string {
-	const most = 5
-	parts := manifests.Lines(e.Refusals)
-	return strings.Join(text.First(parts, most), "; ")
 }

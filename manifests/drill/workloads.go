@@ -135,7 +135,7 @@ func (t *triage) judge(w *workload) {
 		t.refuse(w.at, "would exchange routes with real routers ("+peers(w)+")", "")
 	case p == nil:
 		if why := t.access.credentials(w); why != "" {
-			t.refusals = append(t.refusals, Refusal{Object: w.id, Origin: t.objects[w.at].Origin, Why: why, Action: t.stops(w)})
+			t.refusals = append(t.refusals, Uncovered(w.id, t.objects[w.at].Origin, why, t.stops(w)))
 		}
 	case p.Drill == kinds.Stop && slices.ContainsFunc(t.o.Restores, p.Handles.Match):
 		t.record(w.at, "Data", "runs", "it restores the data")

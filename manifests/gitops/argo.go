@@ -314,11 +314,14 @@ func (t *argoTool) applicationSet(ctx context.Context, def manifests.Object) (*d
 			t.after[app.ID()] = after
 		}
 	}
-	d := &declaration{generator: true, leftOut: g.LeftOut, leftOutCause: g.Cause}
+	d := &declaration{generator: true}
+	if len(g.LeftOut) > 0 {
+		d.leftOut = &skippedError{Err: fmt.Errorf("%s: %s: %s", def.Origin, unitName(def.ID()), strings.Join(g.LeftOut, "; ")), Cause: g.Cause}
+	}
 	d.Objects = g.Applications
 	d.Warnings = manifests.Warnings(slices.Concat(g.Warnings, t.renderer.warnings)...)
-	if len(g.Applications) == 0 && len(g.LeftOut) > 0 {
-		return nil, &skippedError{Err: errors.New(strings.Join(g.LeftOut, "; ")), Cause: g.Cause}
+	if len(g.Applications) == 0 && d.leftOut != nil {
+		return nil, d.leftOut
 	}
 	return d, nil
 }

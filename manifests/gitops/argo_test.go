@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/order"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 const (
@@ -150,19 +151,21 @@ func TestDefinitionsWithoutArgoCDAreNotApplied(t *testing.T) {
 
 	elsewhere := strings.Replace(application("other", "x"), fleet, "https://git.example.com/else/where.git", 1)
 	repo["s/other.yaml"] = elsewhere
-	refused(t, repo, Options{}, "s", "s/other.yaml:2: Application argocd/other", "is another repository", "its objects would be missing, because the manifests do not install Argo CD")
-	r = expanded(t, repo.with(files{"s/argo.yaml": installArgo()}), Options{}, "s")
-	if len(r.Skipped) != 1 || r.Skipped[0].OnPurpose || !strings.Contains(r.Skipped[0].Reason, "is another repository") {
+	offline := Options{Options: render.Options{Offline: true}}
+	refused(t, repo, offline, "s", "s/other.yaml:2: Application argocd/other", "is another repository", "its objects would be missing, because the manifests do not install Argo CD")
+	r = expanded(t, repo.with(files{"s/argo.yaml": installArgo()}), offline, "s")
+	if len(r.Skipped) != 1 || !r.Skipped[0].Unchecked() || !strings.Contains(r.Skipped[0].Error(), "is another repository") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 
 	repo["s/other.yaml"] = strings.Replace(application("other", "x"), "https://kubernetes.default.svc", "https://10.0.0.1", 1)
 	r = expanded(t, repo, Options{}, "s")
-	if len(r.Skipped) != 1 || !r.Skipped[0].OnPurpose || !strings.Contains(r.Skipped[0].Reason, "another cluster") || r.Skipped[0].Origin.File != "s/other.yaml" {
+	if len(r.Skipped) != 1 || r.Skipped[0].Unchecked() || !strings.Contains(r.Skipped[0].Error(), "another cluster") || r.Skipped[0].Origin.File != "s/other.yaml" {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 	repo["s/other.yaml"] = application("other", "gone")
-	refused(t, repo, Options{}, "s", "s/other.yaml:2", `directory "gone" does not exist`)
+	offline := Options{Options: render.Options{Offline: true}}
+	refused(t, repo, offline, "s", "s/other.yaml:2", `directory "gone" does not exist`)
 }
 
 func TestApplicationSets(t *testing.T) {
@@ -201,7 +204,7 @@ func TestApplicationSets(t *testing.T) {
 
 	repo["s/git.yaml"] = argoObject("ApplicationSet", "addons", "", "generators: [{scmProvider: {github: {organization: x}}}]", fmt.Sprintf(template, "x", "x", "x"))
 	r = expanded(t, repo, Options{}, "s")
-	if len(r.Skipped) != 1 || r.Skipped[0].Definition.Name != "addons" || r.Skipped[0].OnPurpose || !strings.Contains(r.Skipped[0].Reason, "scmProvider") {
+	if len(r.Skipped) != 1 || r.Skipped[0].Object.Name != "addons" || !r.Skipped[0].Unchecked() || !strings.Contains(r.Skipped[0].Error(), "scmProvider") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 	delete(repo, "s/argo.yaml")

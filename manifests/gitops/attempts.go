@@ -87,7 +87,7 @@ func (last attempts) makers(s *state) map[manifests.ID]manifests.Maker {
 	for id, a := range last {
 		switch {
 		case id.GroupKind() == index.FluxInstance: // only its operator renders the controllers of Flux
-		case a.declared != nil && len(a.declared.leftOut) == 0:
+		case a.declared != nil && a.declared.leftOut == nil:
 			all[id] = manifests.Expanded
 		case a.skipped != nil && suspended(s.objects[id].object):
 			all[id] = manifests.Suspended

@@ -214,7 +214,7 @@ func TestChartsThatHaveToBeSignedAreLeftToFlux(t *testing.T) {
 			repo := files{"s/all.yaml": c.text}
 			refused(t, repo, o, "s", c.want, "the manifests do not install Flux")
 			r := expanded(t, repo.with(files{"s/flux.yaml": installFlux()}), o, "s")
-			if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.want) || r.Skipped[0].OnPurpose {
+			if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), c.want) || !r.Skipped[0].Unchecked() {
 				t.Errorf("skipped %+v", r.Skipped)
 			}
 		})

@@ -93,7 +93,6 @@ func (r *Result) hide(private *redact.Texts) {
 		r.Warnings[i] = r.Warnings[i].Scrubbed(private.Scrub)
 	}
 	for i := range r.Skipped {
-		s := &r.Skipped[i]
-		s.Reason = private.Scrub(s.Reason)
+		r.Skipped[i] = r.Skipped[i].Scrubbed(private.Scrub)
 	}
 }

@@ -171,8 +171,9 @@ type Result struct {
 	Unfinished bool
 	// Detected replaces Options.KnownKinds if DetectOpenShift has changed them. Otherwise it is nil.
 	Detected map[schema.GroupKind]bool
-	// Skipped are the definitions that were not expanded, sorted.
-	Skipped []Skipped
+	// Skipped are the definitions that were not expanded, sorted. Those that disable themselves have no rule, and the others
+	// are manifests.NotChecked. Err is their manifests.Obstacle, which may be empty.
+	Skipped manifests.Problems
 	// Makers are the definitions that were expanded completely, and those that the commit suspends.
 	Makers map[manifests.ID]manifests.Maker
 	// Empty are the definitions that were expanded to no object, sorted. It is set only in mode Lint.
@@ -213,18 +214,6 @@ type Result struct {
 }
 
 var expansions atomic.Uint64
-
-// Skipped is a definition that was not expanded.
-type Skipped struct {
-	Definition manifests.ID
-	Origin     manifests.Origin
-	// Reason is a sentence that names file, line and field.
-	Reason string
-	// Obstacle classifies the reason, if possible.
-	Obstacle manifests.Obstacle
-	// OnPurpose is true if the definition itself disables its expansion.
-	OnPurpose bool
-}
 
 // Expand renders paths of a snapshot and expands the definitions in them. The paths are those of
 // render.Render.

@@ -112,10 +112,10 @@ func TestDefinitionsThatAreSkipped(t *testing.T) {
 			repo := files{"s/k.yaml": c.text, "apps/a.yaml": cm("a")}
 			refused(t, repo, Options{Options: render.Options{Offline: true}}, "s", c.want, "the manifests do not install Flux")
 			r := expanded(t, repo.with(files{"s/flux.yaml": installFlux()}), Options{Options: render.Options{Offline: true}}, "s")
-			if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.want) || r.Skipped[0].OnPurpose {
+			if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), c.want) || !r.Skipped[0].Unchecked() {
 				t.Errorf("skipped %+v", r.Skipped)
 			}
-			if s := r.Skipped[0]; s.Origin.File != "s/k.yaml" || s.Definition.Namespace != "flux-system" {
+			if s := r.Skipped[0]; s.Origin.File != "s/k.yaml" || s.Object.Namespace != "flux-system" {
 				t.Errorf("skipped %+v", s)
 			}
 		})
@@ -125,7 +125,7 @@ func TestDefinitionsThatAreSkipped(t *testing.T) {
 func TestDisabledDefinitionsAreSkipped(t *testing.T) {
 	for field, want := range map[string]string{"suspend: true": "spec.suspend is true", "kubeConfig: {secretRef: {name: x}}": "another cluster"} {
 		r := expanded(t, files{"s/k.yaml": kustomization("apps", "apps", field) + helmRelease("web", field) + "---\n" + cm("z"), "apps/a.yaml": cm("a")}, Options{}, "s")
-		if len(r.Skipped) != 2 || !r.Skipped[0].OnPurpose || !strings.Contains(r.Skipped[0].Reason, want) {
+		if len(r.Skipped) != 2 || r.Skipped[0].Unchecked() || !strings.Contains(r.Skipped[0].Error(), want) {
 			t.Errorf("%s: skipped %+v", field, r.Skipped)
 		}
 	}
@@ -171,7 +171,7 @@ func TestReadyExpressionsSeeTheFinalDefinitions(t *testing.T) {
 
 	repo["all/k.yaml"] = strings.Replace(repo["all/k.yaml"], "v7", "v6", 1)
 	r = expanded(t, repo, Options{}, "s", "all")
-	if len(r.Skipped) != 1 || r.Skipped[0].Definition.Name != "front" || !strings.Contains(r.Skipped[0].Reason, "Flux would wait forever") {
+	if len(r.Skipped) != 1 || r.Skipped[0].Object.Name != "front" || !strings.Contains(r.Skipped[0].Error(), "Flux would wait forever") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 }

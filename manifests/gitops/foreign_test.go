@@ -123,7 +123,7 @@ func TestDefinitionsWithoutTheirToolAreFaults(t *testing.T) {
 	far := Options{Mode: Lint}
 	r := expanded(t, files{"s/a.yaml": cm("a") + "---\n" + helmRelease("web", "chart: {spec: {chart: web, sourceRef: {kind: HelmRepository, name: r}}}") +
 		fluxObject("source.toolkit.fluxcd.io/v1", "HelmRepository", "r", "url: http://127.0.0.1:1/charts")}, far, "s")
-	if len(r.Faults) != 0 || len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, "is skipped: chart repository http://127.0.0.1:1/charts cannot be read") {
+	if len(r.Faults) != 0 || len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), "is skipped: chart repository http://127.0.0.1:1/charts cannot be read") {
 		t.Errorf("unreachable: faults %v, skipped %v", r.Faults, r.Skipped)
 	}
 }

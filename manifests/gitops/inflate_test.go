@@ -65,7 +65,7 @@ func TestInflatedChartsComeFromRepositories(t *testing.T) {
 		t.Errorf("charts %+v", r.Pins)
 	}
 	o.Offline = true
-	if r = expanded(t, repo, o, "s"); len(r.Skipped) != 1 || r.Skipped[0].Obstacle != manifests.Offline || !strings.Contains(r.Skipped[0].Reason, "base/kustomization.yaml:2: helmCharts cannot be rendered: it needs chart web 1.0.0 of https://charts.example.com, which is not fetched offline") {
+	if r = expanded(t, repo, o, "s"); len(r.Skipped) != 1 || r.Skipped[0].Err != manifests.Offline || !strings.Contains(r.Skipped[0].Error(), "base/kustomization.yaml:2: helmCharts cannot be rendered: it needs chart web 1.0.0 of https://charts.example.com, which is not fetched offline") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 }
@@ -97,7 +97,7 @@ func TestKustomizationsThatNeedAProgramAreSkipped(t *testing.T) {
 			repo["s/other.yaml"], repo["plain/a.yaml"] = other, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
 			c.change(repo)
 			r := expanded(t, repo, Options{}, "s")
-			if len(r.Skipped) != 1 || r.Skipped[0].OnPurpose || !strings.Contains(r.Skipped[0].Reason, c.want) {
+			if len(r.Skipped) != 1 || !r.Skipped[0].Unchecked() || !strings.Contains(r.Skipped[0].Error(), c.want) {
 				t.Errorf("skipped %+v, want %q", r.Skipped, c.want)
 			}
 			object(t, r, "ConfigMap shop/a")

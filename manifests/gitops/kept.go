@@ -44,7 +44,7 @@ type Kept struct {
 // Keep returns a copy of a result for Reuse. It returns nil if the same files, options and sources might give
 // another result: with generated values, the time, remote files, or definitions that could not be expanded.
 func Keep(r *Result, pool *packed.Pool) *Kept {
-	if !r.repeatable || r.read == nil || len(r.Frozen) > 0 || slices.ContainsFunc(r.Skipped, func(s Skipped) bool { return !s.OnPurpose }) {
+	if !r.repeatable || r.read == nil || len(r.Frozen) > 0 || r.Skipped.Has(manifests.NotChecked) {
 		return nil
 	}
 	// Only templates can call a function whose result varies.
@@ -86,7 +86,7 @@ func (k *Kept) Reuse(ctx context.Context, snap *git.Snapshot, o Options) *Result
 func readsOf(r *Result, snap *git.Snapshot) *git.Reads {
 	texts := manifests.Lines(r.Warnings)
 	for _, s := range r.Skipped {
-		texts = append(texts, s.Reason)
+		texts = append(texts, s.Message)
 	}
 	for _, o := range r.Objects {
 		texts = append(texts, o.GetName())

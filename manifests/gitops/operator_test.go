@@ -56,7 +56,7 @@ func TestSyncOfAFluxInstanceIsExpanded(t *testing.T) {
 func TestOtherSourcesOfAFluxInstance(t *testing.T) {
 	repo := instance("kind: Bucket, url: minio.example.com, ref: fleet, path: clusters/prod")
 	r := expanded(t, repo, Options{}, "clusters/prod")
-	if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, "only Flux reads buckets") {
+	if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), "only Flux reads buckets") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 	refused(t, instance("kind: Floppy, url: 'a:'"), Options{}, "clusters/prod",
@@ -153,7 +153,7 @@ func TestInputsOfResourceSets(t *testing.T) {
 		set("inputsFrom: [{selector: {matchLabels: {a: b}}}]"): "selects its providers by label",
 	} {
 		r := expanded(t, files{"s/a.yaml": kinds + text}, Options{}, "s")
-		if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, want) {
+		if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), want) {
 			t.Errorf("skipped %+v, want %q", r.Skipped, want)
 		}
 	}
@@ -181,7 +181,7 @@ spec:
 		t.Errorf("the copy is %v", o.Object)
 	}
 	r := expanded(t, files{"s/a.yaml": set, "s/b.yaml": cm("b")}, Options{}, "s")
-	if want := "Secret shop/pull is a copy of Secret flux-system/registry, which is not in the repository: add it to spec.bootstrapSecrets of the plan"; len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, want) {
+	if want := "Secret shop/pull is a copy of Secret flux-system/registry, which is not in the repository: add it to spec.bootstrapSecrets of the plan"; len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), want) {
 		t.Errorf("skipped %+v, want %q", r.Skipped, want)
 	}
 	sealed := files{"s/a.yaml": set, "s/b.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: registry, namespace: flux-system}\nstringData: {a: " + canary + "}\nsops: {mac: x}\n"}

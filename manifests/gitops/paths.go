@@ -45,8 +45,9 @@ func renderPaths(ctx context.Context, snap *git.Snapshot, paths []string, o rend
 		dir := cleaned(p)
 		err := release(ctx, snap, p, cmp.Or(o.PathNamespaces[p], o.DefaultNamespace, "default"), charts, all)
 		if _, skipped := errors.AsType[*manifests.SkippedError](err); skipped && charts.options.Mode.skips() {
-			at := manifests.Origin{File: dir}
-			all.Warnings = append(all.Warnings, manifests.Problemf(manifests.NotChecked, at, "%s", strings.TrimPrefix(err.Error(), dir+": ")))
+			unread := manifests.ProblemAt(manifests.NotChecked, manifests.Origin{File: dir}, err)
+			unread.Err = nil // it could quote private values
+			all.Warnings = append(all.Warnings, unread)
 		} else if err != nil {
 			return nil, err
 		}

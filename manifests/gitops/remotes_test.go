@@ -274,7 +274,7 @@ func TestServersThatMisbehave(t *testing.T) {
 		o := o
 		o.Mode = Partial
 		r := expanded(t, state.with(files{"s/cm.yaml": cm("a")}), o, "s")
-		if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, "is skipped: ") || strings.Contains(r.Skipped[0].Reason, canary) {
+		if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), "is skipped: ") || strings.Contains(r.Skipped[0].Error(), canary) {
 			t.Errorf("skipped %+v", r.Skipped)
 		}
 	})
@@ -308,7 +308,7 @@ func TestTokensOfProvidersAreLeftToFlux(t *testing.T) {
 	}
 	server.RequireBasic("token", canary)
 	r := expanded(t, state, access(server, nil), "s")
-	if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, "needs a github token that only the tool on the cluster gets") || len(r.Pins) != 0 {
+	if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), "needs a github token that only the tool on the cluster gets") || len(r.Pins) != 0 {
 		t.Errorf("skipped %+v, sources %+v", r.Skipped, r.Pins)
 	}
 }

@@ -12,8 +12,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/validity"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -79,7 +78,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 
 // valid returns an error for invalid rules, and for objects that an API server would refuse.
 func (d *driver) valid(objects []manifests.Object) error {
-	faults := append(invalidRules(objects), validity.Check(manifests.Optional(objects, d.options.Optional), d.options.KubeVersion)...)
+	faults := append(invalidRules(objects), validate.Schemas(manifests.Optional(objects, d.options.Optional), d.options.KubeVersion)...)
 	if !d.options.Unapplied {
 		return d.tolerated(faults)
 	}
@@ -103,10 +102,10 @@ func (d *driver) collectWarnings() {
 }
 
 // nothing returns the error for manifests that leave no object to apply.
-func (d *driver) nothing(skipped []Skipped) error {
+func (d *driver) nothing(skipped manifests.Problems) error {
 	message := "all objects in it are for a tool that the manifests do not install"
 	if len(skipped) > 0 {
-		message = skipped[0].Reason
+		message = skipped[0].Error()
 	}
 	if warned := manifests.Lines(manifests.SortedWarnings(d.warnings)); len(warned) > 0 { // they explain why definitions declare nothing
 		message += "; " + strings.Join(warned[:min(len(warned), render.ShownErrors)], "; ")
@@ -174,8 +173,8 @@ func unplaced(r *manifests.Rules) *manifests.Rules {
 }
 
 // outcome returns the definitions that were not expanded, or an error.
-func (d *driver) outcome(cluster clusterKinds) ([]Skipped, error) {
-	var skipped []Skipped
+func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
+	var skipped manifests.Problems
 	var faults []error
 	for _, id := range d.attempt.ids() {
 		a := d.attempt[id]
@@ -188,8 +187,8 @@ func (d *driver) outcome(cluster clusterKinds) ([]Skipped, error) {
 			reason, leftToTool = a.waiting, a.waiting.LeftToTool || d.options.Mode.skips()
 		case a.skipped != nil:
 			reason, cause, onPurpose = a.skipped, a.skipped.Cause, a.skipped.OnPurpose
-		case len(a.declared.leftOut) > 0:
-			reason, cause = errors.New(strings.Join(a.declared.leftOut, "; ")), a.declared.leftOutCause
+		case a.declared.leftOut != nil:
+			reason, cause = a.declared.leftOut, a.declared.leftOut.Cause
 		default:
 			continue
 		}
@@ -202,10 +201,12 @@ func (d *driver) outcome(cluster clusterKinds) ([]Skipped, error) {
 			faults = append(faults, reason)
 			continue
 		}
-		cause = cmp.Or(cause, reason)
-		skipped = append(skipped, Skipped{
-			Definition: id, Origin: a.origin, Reason: reason.Error(), Obstacle: manifests.ObstacleOf(cause), OnPurpose: onPurpose,
-		})
+		p := manifests.ProblemAt(manifests.NotChecked, a.origin, reason)
+		p.Object, p.Err = id, manifests.ObstacleOf(cmp.Or(cause, reason)) // the cause itself could quote private values
+		if onPurpose {
+			p.Rule = ""
+		}
+		skipped = append(skipped, p)
 	}
 	return skipped, d.tolerated(causes(faults))
 }
@@ -222,11 +223,7 @@ func (d *driver) final(a *attempt) bool {
 
 // located returns the fault of a definition. In mode Lint, it adds file and line.
 func (d *driver) located(a *attempt) error {
-	var (
-		input      *manifests.Problem
-		definition *flux.DefinitionError
-	)
-	if d.options.Mode != Lint || errors.As(a.fault, &input) || errors.As(a.fault, &definition) {
+	if d.options.Mode != Lint || errors.As(a.fault, new(*manifests.Problem)) {
 		return a.fault
 	}
 	return errorAt(a.origin, a.fault)
@@ -239,7 +236,7 @@ func (d *driver) unmade(id manifests.ID, at manifests.Origin, reason error) erro
 	if d.options.Mode != Lint {
 		return err
 	}
-	return new(manifests.Problemf(manifests.MissingDefinition, at, "%s", strings.TrimPrefix(err.Error(), at.String()+": ")))
+	return new(manifests.ProblemAt(manifests.MissingDefinition, at, err))
 }
 
 // causes removes definitions that wait for input if other definitions are invalid. The invalid ones
@@ -261,7 +258,7 @@ func (d *driver) empty() (all []manifests.Object) {
 	}
 	for _, id := range d.attempt.ids() {
 		x := d.attempt[id].declared
-		if x != nil && len(x.Objects)+len(x.leftOut) == 0 && id.GroupKind() != index.FluxInstance {
+		if x != nil && len(x.Objects) == 0 && x.leftOut == nil && id.GroupKind() != index.FluxInstance {
 			all = append(all, d.state.objects[id].object)
 		}
 	}

@@ -89,7 +89,7 @@ func TestOtherRevisionsOfTheRepositoryForArgoCD(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, want) {
+		if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), want) {
 			t.Errorf("skipped %+v, want %q", r.Skipped, want)
 		}
 	}

@@ -30,7 +30,7 @@ func TestScreen(t *testing.T) {
 		o := mirrored(server)
 		o.BootstrapSecrets, o.Mode, o.Screen = []BootstrapSecret{secret}, Partial, &Screen{Trusted: c.trusted}
 		r := expanded(t, repo, o, "s")
-		if c.skipped == "" && (len(r.Pins) != 1 || len(r.Screened) != 1) || c.skipped != "" && (len(r.Pins) > 0 || len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.skipped)) {
+		if c.skipped == "" && (len(r.Pins) != 1 || len(r.Screened) != 1) || c.skipped != "" && (len(r.Pins) > 0 || len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), c.skipped)) {
 			t.Errorf("%s: charts %+v, skipped %+v", name, r.Pins, r.Skipped)
 		}
 	}

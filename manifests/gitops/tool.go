@@ -50,10 +50,8 @@ type declaration struct {
 	waved bool
 	// apart is true if the readiness of the unit does not depend on the definitions in it.
 	apart bool
-	// leftOut lists the parts of the definition that were not expanded, with reasons. leftOutCause is
-	// the error of the first.
-	leftOut      []string
-	leftOutCause error
+	// leftOut says which parts of the definition were not expanded; nil if all were.
+	leftOut *skippedError
 	// read contains the lookups of a unit of Flux; nil for other tools.
 	read *reads
 }

@@ -43,12 +43,12 @@ func (g *draft) finish(s *set) *Graph {
 	slices.SortStableFunc(order[:len(g.items)], func(x, y int) int { return cmp.Compare(level[x], level[y]) })
 	final := make([]int, len(order))
 	out := &Graph{
-		Nodes:     make([]Node, len(order)),
-		Warnings:  g.warnings,
-		Units:     s.units.sorted(),
-		LeftOut:   s.leftOut,
-		Deadlocks: g.deadlocks,
-		Refusals:  g.refusals,
+		Nodes:       make([]Node, len(order)),
+		Warnings:    g.warnings,
+		Units:       s.units.sorted(),
+		LeftOut:     s.leftOut,
+		Deadlocks:   g.deadlocks,
+		RefusedCRDs: g.refusals,
 	}
 	for at, n := range order {
 		final[n] = at

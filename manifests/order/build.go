@@ -22,34 +22,44 @@ type Options struct {
 	// ExistingNamespace reports namespaces that exist on the target but are not in the
 	// repository. It does not need to include those of every new cluster. Optional.
 	ExistingNamespace func(name string) bool
-	// SkipReference reports entries of the depends-on annotation that the caller has dealt with. They cause
-	// neither an edge nor a fault. Optional.
-	SkipReference func(from manifests.ID, reference string) bool
 	// Units are the units in the Origin of the objects, with their dependencies. Objects of
 	// other units are ordered only by their own fields and waves.
 	Units []manifests.Unit
 }
 
-// Build returns the graph of the objects, or all problems as Faults: an object that is defined
-// twice, a missing kind or namespace, an invalid reference, or a cycle (CycleError).
+// Kinds returns Options.KnownKind for the kinds in a map, in all versions. The value is true if a kind is namespaced.
+func Kinds(kinds map[schema.GroupKind]bool) func(schema.GroupVersionKind) (namespaced, known bool) {
+	return func(gvk schema.GroupVersionKind) (namespaced, known bool) {
+		namespaced, known = kinds[gvk.GroupKind()]
+		return namespaced, known
+	}
+}
+
+// Build returns the graph of the objects. Its error is the manifests.Problems of Inspect.
 func Build(objects []manifests.Object, o Options) (*Graph, error) {
-	known, faults := readUnits(o.Units)
-	if len(faults) > 0 {
-		return nil, Faults(faults)
+	graph, problems := Inspect(objects, o)
+	if len(problems) > 0 {
+		return nil, problems
 	}
-	s, faults := newSet(objects, known)
-	faults = append(faults, s.check(o)...)
-	if len(faults) > 0 {
-		return nil, Faults(faults)
+	return graph, nil
+}
+
+// Inspect returns all problems of the objects: an object that is defined twice, a missing kind or namespace, an invalid
+// reference, or a cycle, whose Err is a *CycleError. It orders the objects despite them, so that one problem hides no other.
+// The graph is nil after a cycle or a problem of the units.
+func Inspect(objects []manifests.Object, o Options) (*Graph, manifests.Problems) {
+	known, problems := readUnits(o.Units)
+	if len(problems) > 0 {
+		return nil, problems
 	}
+	s, problems := newSet(objects, known)
+	problems = append(problems, s.check(o)...)
 	g := newDraft(s, o.Simulated)
 	hard(s, g)
 	declared := declare(s, g)
-	if faults := dependsOn(s, g, o); len(faults) > 0 {
-		return nil, Faults(faults)
-	}
+	problems = append(problems, dependsOn(s, g)...)
 	if cycles := g.cycles(); len(cycles) > 0 {
-		return nil, Faults(cycles)
+		return nil, append(problems, cycles...)
 	}
 	infer(s, g, declared)
 	declared.findDeadlocks()
@@ -62,5 +72,5 @@ func Build(objects []manifests.Object, o Options) (*Graph, error) {
 	} else if !o.Partial {
 		webhooksFirst(s, g)
 	}
-	return g.finish(s), nil
+	return g.finish(s), problems
 }

@@ -2,7 +2,6 @@ package order
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -29,7 +28,7 @@ const (
 // check finds objects that any API server would reject: their kind or version is not defined,
 // or their namespace is missing or not allowed. Objects with the same problem are reported
 // together.
-func (s *set) check(o Options) (faults []error) {
+func (s *set) check(o Options) (faults manifests.Problems) {
 	causes := map[int]cause{}
 	var rejected []int
 	for i, it := range s.Items {
@@ -40,11 +39,7 @@ func (s *set) check(o Options) (faults []error) {
 	}
 	for _, items := range text.Group(rejected, func(i int) cause { return causes[i] }) {
 		why := causes[items[0]]
-		err := errors.New(why.before + s.sample(items) + agreeing(why.after, len(items)))
-		if why.undefined {
-			err = &undefinedError{err}
-		}
-		faults = append(faults, err)
+		faults = append(faults, problemf(why.rule, "%s%s%s", why.before, s.sample(items), agreeing(why.after, len(items))))
 	}
 	return append(faults, s.outlines(o)...)
 }
@@ -52,9 +47,7 @@ func (s *set) check(o Options) (faults []error) {
 // cause is a problem that several objects can share. The names of the objects are inserted
 // between before and after.
 type cause struct {
-	before, after string
-	// undefined is true if the kind is not defined.
-	undefined bool
+	rule, before, after string
 }
 
 // agreeing changes the verb of a message to plural if there are several objects.
@@ -78,11 +71,11 @@ func (s *set) sample(items []int) string {
 // whyRejected returns the first problem of an object, or the zero value if it has none.
 func (s *set) whyRejected(it *index.Item, o Options) cause {
 	if it.ID.Kind == "" || it.GetName() == "" {
-		return cause{after: " has no kind or no metadata.name. Only hooks can have a generateName instead"}
+		return cause{rule: manifests.OrderFault, after: " has no kind or no metadata.name. Only hooks can have a generateName instead"}
 	}
 	for _, key := range []string{"annotations", "labels"} {
 		if _, _, err := unstructured.NestedStringMap(it.Raw, "metadata", key); err != nil {
-			return cause{after: " has a value in metadata." + key + " that is not a string. Quote it"}
+			return cause{rule: manifests.OrderFault, after: " has a value in metadata." + key + " that is not a string. Quote it"}
 		}
 	}
 	sc, problem := s.scope(it.GVK, o)
@@ -93,12 +86,14 @@ func (s *set) whyRejected(it *index.Item, o Options) cause {
 	case problem != cause{}:
 		return problem
 	case sc == clusterScope && it.ID.Namespace != "":
-		return cause{after: " is cluster-scoped and cannot have a metadata.namespace. Remove the namespace"}
+		return cause{rule: "namespace-forbidden", after: " is cluster-scoped and cannot have a metadata.namespace. Remove the namespace"}
 	case sc == namespacedScope && it.ID.Namespace == "":
-		return cause{after: " has no metadata.namespace. " +
+		return cause{rule: "namespace-required", after: " has no metadata.namespace. " +
 			"Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace"}
 	case it.ID.Namespace != "" && !s.namespaceExists(it.ID.Namespace, o):
-		return cause{before: "namespace " + it.ID.Namespace + " not found in the repository. Add a Namespace. Needed by "}
+		return cause{
+			rule: "missing-namespace", before: "namespace " + it.ID.Namespace + " not found in the repository. Add a Namespace. Needed by ",
+		}
 	}
 	return cause{}
 }
@@ -135,13 +130,13 @@ func (s *set) scope(gvk schema.GroupVersionKind, o Options) (scope, cause) {
 // exact flag to add.
 func undefined(gk schema.GroupKind, scope string) cause {
 	if !strings.Contains(gk.Group, ".") { // an API group of Kubernetes itself, which cannot be extended
-		return cause{before: fmt.Sprintf("Kubernetes has no kind %s. Fix the apiVersion or kind of ", kindName(gk))}
+		return cause{rule: manifests.InvalidObject, before: fmt.Sprintf("Kubernetes has no kind %s. Fix the apiVersion or kind of ", kindName(gk))}
 	}
 	if openshift.Own(gk) {
-		return cause{undefined: true, before: fmt.Sprintf("%s is a kind of OpenShift. If the cluster runs OpenShift, pass "+
+		return cause{rule: manifests.MissingDefinition, before: fmt.Sprintf("%s is a kind of OpenShift. If the cluster runs OpenShift, pass "+
 			"--known-kind %s/ClusterVersion:cluster (in a plan: spec.knownKinds). Needed by ", kindName(gk), openshift.ClusterVersion.Group)}
 	}
-	return cause{undefined: true, before: fmt.Sprintf("CRD for %s not found in the repository. Add it, or pass "+
+	return cause{rule: manifests.MissingDefinition, before: fmt.Sprintf("CRD for %s not found in the repository. Add it, or pass "+
 		"--known-kind %s/%s%s (in a plan: spec.knownKinds). Needed by ", kindName(gk), gk.Group, gk.Kind, scope)}
 }
 
@@ -157,6 +152,7 @@ func unserved(gvk schema.GroupVersionKind, served []string, instead func() strin
 		return cause{}
 	}
 	return cause{
+		rule: "version-not-served",
 		before: fmt.Sprintf("version %s of %s is not served: %s. Change the apiVersion of ",
 			gvk.Version, kindName(gvk.GroupKind()), instead()),
 	}

@@ -1,7 +1,6 @@
 package order
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
@@ -11,25 +10,23 @@ import (
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
-// Deadlock is a workload whose pods need an object that waits until the workload is ready. A running
-// cluster does not show it, because the object exists there.
-type Deadlock struct {
-	Workload, Needs manifests.ID
-	Message         string
-}
-
-// Stuck returns the Deadlocks as Faults, except those for which the cluster has the object from the start.
+// Stuck returns the Deadlocks as an error, except those for which the cluster has the object from the start.
 func (g *Graph) Stuck(existing []manifests.ID) error {
-	var faults Faults
+	var stuck manifests.Problems
 	for _, d := range g.Deadlocks {
-		if !slices.Contains(existing, d.Needs) {
-			faults = append(faults, errors.New(d.Message+". Move the dependency to an earlier wave or unit"))
+		if !slices.Contains(existing, d.Missing) {
+			d.Message += ". Move the dependency to an earlier wave or unit"
+			stuck = append(stuck, d)
 		}
 	}
-	if len(faults) == 0 {
-		return nil
+	return stuck.Err()
+}
+
+// deadlock records that an object can never become ready, because it needs one that waits for it.
+func (g *draft) deadlock(object, needs manifests.ID, format string, args ...any) {
+	if d := (manifests.Problem{Object: object, Missing: needs, Message: fmt.Sprintf(format, args...)}); !slices.Contains(g.deadlocks, d) {
+		g.deadlocks = append(g.deadlocks, d)
 	}
-	return faults
 }
 
 func (o *declaredOrder) findDeadlocks() {
@@ -46,14 +43,7 @@ func (o *declaredOrder) findDeadlocks() {
 			if by < 0 || slices.ContainsFunc(providers, inTime) {
 				return
 			}
-			d := Deadlock{
-				w.ID,
-				needs,
-				fmt.Sprintf("%s can never become ready: it needs %s, but %s", w.Where(), o.graph.name(by), o.whyBefore(w.At, by)),
-			}
-			if !slices.Contains(o.graph.deadlocks, d) {
-				o.graph.deadlocks = append(o.graph.deadlocks, d)
-			}
+			o.graph.deadlock(w.ID, needs, "%s can never become ready: it needs %s, but %s", w.Where(), o.graph.name(by), o.whyBefore(w.At, by))
 		}
 		for _, r := range workloads.References(w.Pod) {
 			if id := manifests.NewID(r.Kind, r.Namespace(w.ID.Namespace), r.Name); required(r) {
@@ -97,8 +87,8 @@ func (o *declaredOrder) lateCRDs(options Options) {
 			return other.Definition == o.Items[by].ID && o.units.after(other.Name, u.Name)
 		}
 		if by >= 0 && (by == definition || o.units.after(o.unit[by], u.Name) || slices.ContainsFunc(o.units.list, follows)) {
-			o.graph.deadlocks = append(o.graph.deadlocks, Deadlock{u.Definition, u.Input,
-				fmt.Sprintf("%s can never become ready: it needs %s, whose CRD exists only after it", o.graph.name(definition), o.graph.name(maker))})
+			o.graph.deadlock(u.Definition, u.Input,
+				"%s can never become ready: it needs %s, whose CRD exists only after it", o.graph.name(definition), o.graph.name(maker))
 		}
 	}
 }

@@ -349,9 +349,8 @@ func (o *declaredOrder) delegated(u manifests.Unit, start int) int {
 	}
 	maker := o.at(o.products.Maker(u.Input))
 	if maker >= 0 && o.units.after(o.unit[maker], u.Name) {
-		o.graph.deadlocks = append(o.graph.deadlocks, Deadlock{u.Definition, u.Input,
-			fmt.Sprintf("%s can never become ready: it needs %s, but %s waits for it",
-				o.graph.name(definition), o.graph.name(maker), o.unit[maker])})
+		o.graph.deadlock(u.Definition, u.Input,
+			"%s can never become ready: it needs %s, but %s waits for it", o.graph.name(definition), o.graph.name(maker), o.unit[maker])
 	}
 	o.graph.prefer(definition, maker, Ready, reference, "creates "+u.Input.String())
 	// Flux waits for their definitions, not for their objects.

@@ -16,20 +16,17 @@ const maxReferences = 1000
 // dependsOn adds the dependencies from annotations. Each must be valid and refer to an object
 // of the set. If the dependency never becomes ready on a simulated cluster, it is dropped with
 // a warning.
-func dependsOn(s *set, g *draft, o Options) []error {
-	var faults []error
+func dependsOn(s *set, g *draft) manifests.Problems {
+	var faults manifests.Problems
 	for i, it := range s.Items {
 		references := References(it)
 		if len(references) > maxReferences {
-			faults = append(faults, fmt.Errorf("%s: %s lists more than %d objects", it.Where(), dependsOnAnnotation, maxReferences))
+			faults = append(faults, problemf(manifests.OrderFault, "%s: %s lists more than %d objects", it.Where(), dependsOnAnnotation, maxReferences))
 			continue
 		}
 		for _, r := range references {
-			if o.SkipReference != nil && o.SkipReference(it.ID, r) {
-				continue
-			}
 			if err := dependOn(s, g, i, r); err != nil {
-				faults = append(faults, fmt.Errorf("%s: %s: %w", it.Where(), dependsOnAnnotation, err))
+				faults = append(faults, problemf(manifests.MissingDependency, "%s: %s: %v", it.Where(), dependsOnAnnotation, err))
 			}
 		}
 	}

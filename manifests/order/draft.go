@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 )
 
@@ -47,8 +48,8 @@ type draft struct {
 	intercepted map[int][]int
 
 	warnings  []string
-	deadlocks []Deadlock
-	refusals  []Refusal
+	deadlocks []manifests.Problem
+	refusals  []RefusedCRD
 }
 
 func newDraft(s *set, simulated bool) *draft {
@@ -159,10 +160,10 @@ func (g *draft) awaits(node, object int, out [][]int) bool {
 }
 
 // cycles returns a shortest cycle for each component of the firm edges.
-func (g *draft) cycles() []error {
-	var faults []error
+func (g *draft) cycles() manifests.Problems {
+	var faults manifests.Problems
 	for _, path := range shortestCycles(g.nodes(), g.strong) {
-		faults = append(faults, g.cycleError(path))
+		faults = append(faults, g.cycleError(path).problem())
 	}
 	return faults
 }

@@ -1,52 +1,23 @@
 package order
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
-// maxPrinted limits the faults or warnings that are printed for one graph.
+// maxPrinted limits the warnings that are printed for one graph.
 const maxPrinted = 20
 
-// Faults contains all problems that prevent building a graph.
-type Faults []error
-
-// Error lists the first faults, one per line, and the number of the others.
-func (f Faults) Error() string {
-	if len(f) == 1 {
-		return f[0].Error()
-	}
-	var lines []string
-	for _, e := range f {
-		lines = append(lines, strings.ReplaceAll(e.Error(), "\n", "\n  "))
-	}
-	return f.title() + "\n- " + strings.Join(text.First(lines, maxPrinted), "\n- ")
+// problemf returns a problem whose message names the places.
+func problemf(rule, format string, args ...any) manifests.Problem {
+	return manifests.Problemf(rule, manifests.Origin{}, format, args...)
 }
 
-func (f Faults) title() string {
-	for _, e := range f {
-		if _, ok := errors.AsType[*undefinedError](e); !ok {
-			return fmt.Sprintf("%d problems in the manifests:", len(f))
-		}
-	}
-	return fmt.Sprintf("%d CRDs are missing:", len(f))
+func (c *CycleError) problem() manifests.Problem {
+	return manifests.ProblemAt(manifests.DependencyCycle, manifests.Origin{}, c)
 }
-
-// undefinedError means that the kind of some objects is not defined.
-type undefinedError struct{ error }
-
-// ErrUndefined matches the faults about missing CRDs.
-var ErrUndefined = errors.New("CRD not found")
-
-// Is reports whether target is ErrUndefined.
-func (*undefinedError) Is(target error) bool { return target == ErrUndefined }
-
-// Unwrap lets errors.As find each fault.
-func (f Faults) Unwrap() []error { return f }
 
 // CycleError is a shortest cycle of edges that cannot be dropped.
 type CycleError struct {

@@ -127,7 +127,7 @@ func TestFaultsAreBounded(t *testing.T) {
 		all = append(all, fmt.Sprintf("apiVersion: v1\nkind: Secret\nmetadata: {name: a, namespace: missing-%02d}", i))
 	}
 	_, err := order.Build(parse(t, docs(all...)), order.Options{})
-	var faults order.Faults
+	var faults manifests.Problems
 	if !errors.As(err, &faults) || len(faults) != 30 {
 		t.Fatalf("got %v", err)
 	}
@@ -173,14 +173,14 @@ func TestCycles(t *testing.T) {
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			_, err := order.Build(parse(t, tt.objects), order.Options{})
-			var faults order.Faults
+			var faults manifests.Problems
 			if !errors.As(err, &faults) {
 				t.Fatalf("error %v is not Faults", err)
 			}
 			var got [][]order.CycleStep
 			for _, f := range faults {
 				var c *order.CycleError
-				if !errors.As(f, &c) {
+				if !errors.As(f.Err, &c) {
 					t.Fatalf("%v is not a cycle", f)
 				}
 				got = append(got, rotate(c.Steps))

@@ -19,8 +19,8 @@ var (
 	admissionBindingKind = schema.GroupKind{Group: admissionGroup, Kind: "ValidatingAdmissionPolicyBinding"}
 )
 
-// Refusal is a CRD of Gateway API that its admission policy refuses once it has its binding.
-type Refusal struct{ Definition, Policy, Binding manifests.ID }
+// RefusedCRD is a CRD of Gateway API that its admission policy refuses once it has its binding.
+type RefusedCRD struct{ Definition, Policy, Binding manifests.ID }
 
 // safeUpgrades makes the binding of safeUpgradesPolicy wait for the CRDs that the policy refuses.
 func safeUpgrades(s *set, g *draft) {
@@ -36,7 +36,7 @@ func safeUpgrades(s *set, g *draft) {
 		for _, crd := range s.OfKind(index.CRD) {
 			if refuses(s.Items[policy].Raw, crd.Raw) {
 				g.need(binding.At, crd.At, Applied, Hard, "CRD that the policy refuses")
-				g.refusals = append(g.refusals, Refusal{Definition: crd.ID, Policy: s.Items[policy].ID, Binding: binding.ID})
+				g.refusals = append(g.refusals, RefusedCRD{Definition: crd.ID, Policy: s.Items[policy].ID, Binding: binding.ID})
 			}
 		}
 	}

@@ -23,8 +23,8 @@ func TestPolicyOfGatewayAPIWaitsForOlderCRDs(t *testing.T) {
 		g := build(t, docs(policy, binding, crd), order.Options{})
 		at := levels(g)
 		waits := at["ValidatingAdmissionPolicyBinding.admissionregistration.k8s.io "+name] > at["CustomResourceDefinition.apiextensions.k8s.io widgets.gateway.networking.k8s.io"]
-		if waits != c.waits || (len(g.Refusals) == 1) != c.waits {
-			t.Errorf("%+v: waves %v, refusals %v", c, at, g.Refusals)
+		if waits != c.waits || (len(g.RefusedCRDs) == 1) != c.waits {
+			t.Errorf("%+v: waves %v, refusals %v", c, at, g.RefusedCRDs)
 		}
 	}
 }

@@ -85,9 +85,9 @@ type Graph struct {
 	// LeftOut contains the objects with the rule WriteNever.
 	LeftOut []manifests.Object
 	// Deadlocks are the workloads that can never become ready in the declared order.
-	Deadlocks []Deadlock
-	// Refusals are the CRDs that can be applied only before an admission policy takes effect.
-	Refusals []Refusal
+	Deadlocks []manifests.Problem
+	// RefusedCRDs are the CRDs that can be applied only before an admission policy takes effect.
+	RefusedCRDs []RefusedCRD
 }
 
 // Len returns the number of objects. They are Nodes[:Len()].

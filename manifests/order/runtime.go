@@ -1,7 +1,6 @@
 package order
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -22,8 +21,8 @@ func (o Options) knows(gvk schema.GroupVersionKind) (known bool) {
 	return known
 }
 
-// outlines returns an error for each kind that a unit of Flux needs and that nothing can install.
-func (s *set) outlines(o Options) (faults []error) {
+// outlines returns a problem for each kind that a unit of Flux needs and that nothing can install.
+func (s *set) outlines(o Options) (faults manifests.Problems) {
 	const flux = ".toolkit.fluxcd.io"
 	opaque := func(id manifests.ID) bool {
 		return strings.HasSuffix(id.Group, flux) && slices.Contains([]string{"Kustomization", "HelmRelease", "HelmChart"}, id.Kind)
@@ -42,8 +41,8 @@ func (s *set) outlines(o Options) (faults []error) {
 				continue
 			}
 			seen[gk] = true
-			if _, why := s.scope(gk.WithVersion(""), o); why.undefined {
-				faults = append(faults, &undefinedError{fmt.Errorf("%s%s (%s)", why.before, u.Name, u.Origin)})
+			if _, why := s.scope(gk.WithVersion(""), o); why.rule == manifests.MissingDefinition {
+				faults = append(faults, problemf(why.rule, "%s%s (%s)", why.before, u.Name, u.Origin))
 			}
 		}
 	}

@@ -30,7 +30,7 @@ type set struct {
 
 // newSet sorts the objects by rank and ID, so that the result does not depend on the input
 // order.
-func newSet(objects []manifests.Object, known *units) (*set, []error) {
+func newSet(objects []manifests.Object, known *units) (*set, manifests.Problems) {
 	s := &set{
 		Index:    index.New(),
 		units:    known,
@@ -49,7 +49,7 @@ func newSet(objects []manifests.Object, known *units) (*set, []error) {
 	}
 	slices.SortStableFunc(sorted, s.compareItems)
 	slices.SortStableFunc(s.leftOut, func(a, b manifests.Object) int { return a.ID().Compare(b.ID()) })
-	var faults []error
+	var faults manifests.Problems
 	for _, it := range sorted {
 		switch first := s.Get(it.ID); {
 		case first == nil:
@@ -63,7 +63,7 @@ func newSet(objects []manifests.Object, known *units) (*set, []error) {
 				s.copies[unit] = append(s.copies[unit], first.At)
 			}
 		default:
-			faults = append(faults, fmt.Errorf("%s is defined twice with different content: in %s and %s. Keep one of them",
+			faults = append(faults, problemf(manifests.OrderFault, "%s is defined twice with different content: in %s and %s. Keep one of them",
 				it.ID, first.Origin, it.Origin))
 		}
 	}

@@ -2,7 +2,6 @@ package order
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -22,12 +21,12 @@ type units struct {
 }
 
 // readUnits returns an error for units with the same name, missing dependencies and cycles.
-func readUnits(list []manifests.Unit) (*units, []error) {
+func readUnits(list []manifests.Unit) (*units, manifests.Problems) {
 	u := &units{list: list, index: make(map[string]int, len(list)), waits: make([]map[int]bool, len(list))}
-	var faults []error
+	var faults manifests.Problems
 	for i, unit := range list {
 		if first, taken := u.index[unit.Name]; taken {
-			faults = append(faults, fmt.Errorf("%s is defined twice: in %s and %s. Keep one of them", unit.Name, list[first].Origin, unit.Origin))
+			faults = append(faults, problemf(manifests.OrderFault, "%s is defined twice: in %s and %s. Keep one of them", unit.Name, list[first].Origin, unit.Origin))
 			continue
 		}
 		u.index[unit.Name] = i
@@ -40,7 +39,7 @@ func readUnits(list []manifests.Unit) (*units, []error) {
 		return nil, faults
 	}
 	for _, path := range shortestCycles(len(list), links) {
-		faults = append(faults, u.cycleError(path, links))
+		faults = append(faults, u.cycleError(path, links).problem())
 	}
 	if len(faults) > 0 {
 		return nil, faults
@@ -51,16 +50,16 @@ func readUnits(list []manifests.Unit) (*units, []error) {
 	return u, nil
 }
 
-func (u *units) links() (links []link, faults []error) {
+func (u *units) links() (links []link, faults manifests.Problems) {
 	for i, unit := range u.list {
 		for _, d := range unit.After {
 			on, ok := u.index[d.Unit]
 			switch {
 			case !ok:
-				faults = append(faults, fmt.Errorf("%s: %s: %s not found in the repository. Add it, or remove the dependency",
+				faults = append(faults, problemf(manifests.OrderFault, "%s: %s: %s not found in the repository. Add it, or remove the dependency",
 					whereUnit(unit), d.Reason, d.Unit))
 			case on == i:
-				faults = append(faults, fmt.Errorf("%s: %s refers to the unit itself. Remove the dependency", whereUnit(unit), d.Reason))
+				faults = append(faults, problemf(manifests.OrderFault, "%s: %s refers to the unit itself. Remove the dependency", whereUnit(unit), d.Reason))
 			default:
 				links = append(links, link{from: on, to: i, gate: Ready, kind: Declared, reason: d.Reason})
 			}

@@ -230,7 +230,7 @@ func TestUnitFaults(t *testing.T) {
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			_, err := order.Build(parse(t, in("app", meta("v1", "ConfigMap", "a"))), order.Options{Units: tt.units})
-			var faults order.Faults
+			var faults manifests.Problems
 			if !errors.As(err, &faults) {
 				t.Fatalf("error %v", err)
 			}

@@ -82,7 +82,7 @@ func TestExpiring(t *testing.T) {
 
 func TestSentenceShowsDatesOfSecrets(t *testing.T) {
 	for rule, shown := range map[string]bool{"certificate-expiry": true, "invalid-manifest": false} {
-		if got := sentence(lint.Finding{Rule: rule, Object: manifests.ID{Kind: "Secret", Name: "a"}, Message: "message"}); strings.Contains(got, "message") != shown {
+		if got := sentence(lint.Finding{Problem: manifests.Problem{Rule: rule, Object: manifests.ID{Kind: "Secret", Name: "a"}, Message: "message"}}); strings.Contains(got, "message") != shown {
 			t.Errorf("%s: %s", rule, got)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/record"
@@ -53,12 +53,12 @@ func objectsAccepted(ctx context.Context, s *Subject) []Finding {
 	return found
 }
 
-func refused(r rehearsal.Refusal, release string) string {
+func refused(r manifests.Problem, release string) string {
 	by := "the API server"
 	if release != "" {
 		by = "Kubernetes " + release
 	}
-	return fmt.Sprintf("%s (%s) cannot be created, because %s rejects it: %s", r.ID, r.Origin, by, r.Message)
+	return fmt.Sprintf("%s (%s) cannot be created, because %s rejects it: %s", r.Object, r.Origin, by, r.Message)
 }
 
 // dryRunCluster returns access to the cluster that a run would replace, for dry runs; nil if there is none

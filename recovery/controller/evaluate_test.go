@@ -21,8 +21,8 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 	"github.com/refloat-dev/refloat/manifests/source/chart"
 	"github.com/refloat-dev/refloat/manifests/source/git"
@@ -137,14 +137,14 @@ func breakages() map[string]breakage {
 		"nothing to apply": {world: func(w *world) { w.engine.objects = 0 }, status: "False", found: []string{"Rendering"}, says: "no object"},
 		"lint": {world: func(w *world) {
 			w.engine.findings = []lint.Finding{
-				{Rule: "missing", Severity: lint.Error, Object: manifests.ID{Kind: "Pod", Name: "p"}, Message: "it is missing", Fix: "Add it."},
-				{Rule: "key", Severity: lint.Error, Object: manifests.ID{Kind: "Secret", Name: "s"}, Message: "canary"},
-				{Rule: "luck", Severity: lint.Warning}, {Rule: "note", Severity: lint.Note},
+				{Problem: manifests.Problem{Rule: "missing", Severity: lint.Error, Object: manifests.ID{Kind: "Pod", Name: "p"}, Message: "it is missing", Fix: "Add it."}},
+				{Problem: manifests.Problem{Rule: "key", Severity: lint.Error, Object: manifests.ID{Kind: "Secret", Name: "s"}, Message: "canary"}},
+				{Problem: manifests.Problem{Rule: "luck", Severity: lint.Warning}}, {Problem: manifests.Problem{Rule: "note", Severity: lint.Note}},
 			}
 		}, status: "False", found: []string{"Lint", "Lint", "wLint"}, says: "missing: it is missing. Add it."},
 		"a new cluster refuses an object": {world: func(w *world) {
-			w.engine.rehearsal.Refusals = []rehearsal.Refusal{{ID: manifests.ID{Kind: "Pod", Name: "p"}, Origin: manifests.Origin{File: "a.yaml", Line: 3}, Message: "spec.hostname: too long"}}
-			w.engine.rehearsal.Gaps = []rehearsal.Gap{{Reason: "no answer", Count: 2, First: manifests.ID{Kind: "Pod", Name: "q"}}}
+			w.engine.rehearsal.Refusals = []manifests.Problem{{Object: manifests.ID{Kind: "Pod", Name: "p"}, Origin: manifests.Origin{File: "a.yaml", Line: 3}, Message: "spec.hostname: too long"}}
+			w.engine.rehearsal.Gaps = []validate.Gap{{Reason: "no answer", Count: 2, First: manifests.ID{Kind: "Pod", Name: "q"}}}
 		}, status: "False", found: []string{"Validation", "wValidation"}, says: "Pod p (a.yaml:3) cannot be created, because the API server rejects it: spec.hostname: too long\nnot tested: 2 objects, such as Pod q: no answer"},
 		"lint has a bug": {world: func(w *world) { w.engine.panicsOnLint = true }, status: "Unknown", found: []string{"wInternal"}, says: "bug in Refloat"},
 		"another name": {world: func(w *world) { w.engine.sources = func(string) []template.Source { return fake.Sources("other") } },

@@ -10,7 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 )
 
 // TestRefusedObjectsKeepTheCluster checks that a run does not delete a cluster if the API server of
@@ -21,8 +21,8 @@ func TestRefusedObjectsKeepTheCluster(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			inc := w.existing(earlier)
-			w.engine.rehearsal.Refusals = []rehearsal.Refusal{{
-				ID: manifests.ID{Kind: "Pod", Namespace: "shop", Name: "web"}, Origin: manifests.Origin{File: "state/a.yaml", Line: 3}, Message: "spec.hostname: too long",
+			w.engine.rehearsal.Refusals = []manifests.Problem{{
+				Object: manifests.ID{Kind: "Pod", Namespace: "shop", Name: "web"}, Origin: manifests.Origin{File: "state/a.yaml", Line: 3}, Message: "spec.hostname: too long",
 			}}
 			w.requestRun("run", operation)
 			f := w.finish("run").Status.Failure
@@ -32,7 +32,7 @@ func TestRefusedObjectsKeepTheCluster(t *testing.T) {
 			if w.uid("dev") != inc.UID || len(w.deletes) > 0 {
 				t.Error("the cluster was deleted")
 			}
-			w.engine.rehearsal = rehearsal.Result{Gaps: []rehearsal.Gap{{Reason: "no answer", Count: 1}}}
+			w.engine.rehearsal = validate.Result{Gaps: []validate.Gap{{Reason: "no answer", Count: 1}}}
 			w.requestRun("again", operation)
 			if f := w.finish("again").Status.Failure; f != nil {
 				t.Errorf("what is not known stops a run: %+v", f)

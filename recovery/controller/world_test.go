@@ -37,8 +37,8 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/runtest"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/loss"
@@ -531,7 +531,7 @@ type scripted struct {
 	onRender     func(n int) error // called before each rendering, counted from 1
 	probed       []git.Probed      // one remote that answers if nil
 	findings     []lint.Finding
-	rehearsal    rehearsal.Result
+	rehearsal    validate.Result
 	rehearseErr  error
 	secrets      []engine.BootstrapSecret // those written last
 	rehearsedOn  *rest.Config             // config of the last rehearsal
@@ -552,7 +552,7 @@ func (s *scripted) Lint(*engine.Rendered, v1beta1.RecoveryPlanSpec, time.Time) (
 	return &lint.Report{Findings: s.findings}, nil
 }
 
-func (s *scripted) Rehearse(_ context.Context, _ *engine.Rendered, present *rest.Config) (*rehearsal.Result, error) {
+func (s *scripted) Rehearse(_ context.Context, _ *engine.Rendered, present *rest.Config) (*validate.Result, error) {
 	s.rehearsedOn = present
 	return &s.rehearsal, s.rehearseErr
 }

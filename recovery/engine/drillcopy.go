@@ -60,13 +60,13 @@ func (c *drillCopy) drill(state *gitops.Result) (*drill.Result, error) {
 		return nil, err
 	}
 	if refusals := append(c.moveEndpoints(result), c.checkSources(result)...); len(refusals) > 0 {
-		return nil, &drill.RefusedError{Refusals: refusals}
+		return nil, refusals
 	}
 	return result, c.addOns(result)
 }
 
 // moveEndpoints gives the objects the drill's own API server. A network plugin without kube-proxy has that address.
-func (c *drillCopy) moveEndpoints(r *drill.Result) (refusals []drill.Refusal) {
+func (c *drillCopy) moveEndpoints(r *drill.Result) (refusals manifests.Problems) {
 	for _, host := range c.LiveServers {
 		for i, o := range r.Objects {
 			if o.GetLabels()[keys.LabelDrill] != "" || c.Keeps(o.ID()) || !template.Mentions(o.Unstructured, host) {
@@ -75,12 +75,7 @@ func (c *drillCopy) moveEndpoints(r *drill.Result) (refusals []drill.Refusal) {
 			own := o.DeepCopy()
 			patch := template.Patch{From: host, To: c.moved[host], Selects: func(*unstructured.Unstructured) bool { return true }}
 			if patch.To == "" || patch.Apply([]template.Source{{Object: own}}) != nil {
-				refusals = append(refusals, drill.Refusal{
-					Object: o.ID(),
-					Origin: o.Origin,
-					Why:    "has " + host + ", the address of the real API server",
-					Action: drill.Omit,
-				})
+				refusals = append(refusals, drill.Uncovered(o.ID(), o.Origin, "has "+host+", the address of the real API server", drill.Omit))
 				continue
 			}
 			r.Objects[i].Unstructured = own
@@ -97,7 +92,7 @@ func (c *drillCopy) moveEndpoints(r *drill.Result) (refusals []drill.Refusal) {
 }
 
 // checkSources asks for consent to what the cluster path does outside of the drill, and no rule can change.
-func (c *drillCopy) checkSources(r *drill.Result) (refusals []drill.Refusal) {
+func (c *drillCopy) checkSources(r *drill.Result) (refusals manifests.Problems) {
 	for _, src := range c.sources {
 		id, why := manifests.IDOf(src.Object), ""
 		if where, resource := template.Borrowed(src); where != "" {
@@ -117,13 +112,9 @@ func (c *drillCopy) checkSources(r *drill.Result) (refusals []drill.Refusal) {
 				Why:    "set in spec.drill.overrides of the plan",
 			})
 		default:
-			refusals = append(refusals, drill.Refusal{
-				Object: id,
-				Origin: manifests.ParseOrigin(src.From),
-				Why:    why,
-				Instead: fmt.Sprintf("change that in spec.drill.patches of the plan, "+
-					"or add {group: %s, kind: %s, action: Keep} with a reason to spec.drill.overrides", id.Group, id.Kind),
-			})
+			instead := fmt.Sprintf("change that in spec.drill.patches of the plan, "+
+				"or add {group: %s, kind: %s, action: Keep} with a reason to spec.drill.overrides", id.Group, id.Kind)
+			refusals = append(refusals, drill.Refusal(id, manifests.ParseOrigin(src.From), why, instead))
 		}
 	}
 	return refusals

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	words "github.com/refloat-dev/refloat/internal/text"
@@ -54,9 +55,13 @@ func suspend(state *gitops.Result, request RenderRequest) (changed bool, err err
 
 // take puts the result of package drill into the manifests.
 func take(state *gitops.Result, result *drill.Result, err error) ([]drill.Change, error) {
-	var refused *drill.RefusedError
-	if errors.As(err, &refused) {
-		return nil, recovery.Faultf(v1beta1.ReasonDrillRefused, "%v", refused)
+	if refused, ok := errors.AsType[manifests.Problems](err); ok {
+		const most = 5
+		var lines []string
+		for _, p := range refused {
+			lines = append(lines, p.Error())
+		}
+		return nil, recovery.Faultf(v1beta1.ReasonDrillRefused, "%s", strings.Join(words.First(lines, most), "; "))
 	}
 	if err != nil {
 		return nil, err

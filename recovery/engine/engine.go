@@ -13,8 +13,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/loss"
@@ -50,7 +50,7 @@ type Engine interface {
 	Resume(ctx context.Context, target Target, resumed func(manifests.ID)) error
 	// Rehearse returns which objects the API server of a new cluster would refuse. It uses dry runs
 	// on the present cluster, unless present is nil.
-	Rehearse(ctx context.Context, rendered *Rendered, present *rest.Config) (*rehearsal.Result, error)
+	Rehearse(ctx context.Context, rendered *Rendered, present *rest.Config) (*validate.Result, error)
 	// Probe checks what the Git reference points to in the repository and in each mirror. It
 	// downloads nothing.
 	Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]git.Probed, error)

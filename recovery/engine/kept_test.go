@@ -291,7 +291,7 @@ func TestLintIsRepeatedWhenItsInputsChange(t *testing.T) {
 // TestEachFieldIsInTheKey fails for a new field of the request, until it is in the key or in the list.
 func TestEachFieldIsInTheKey(t *testing.T) {
 	others := []string{
-		"Commit", "Ref", "Charts", "Sources", "Confirm", "Record", "Replay", "Since", // they decide how the same inputs are read
+		"Commit", "Ref", "Pins", "Confirm", "Record", "Replay", "Since", // they decide how the same inputs are read
 		"ClusterPath", "ClusterName", "PlannedName", "NameInGit", "Variables", "ForDrill", "Directories", // they are for the management cluster
 		"BootstrapSecretNamespaces", "Drill", "Suspension", "Data", "DrillSecrets", // they are used after the expansion
 	}

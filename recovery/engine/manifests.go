@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -22,7 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/packed"
@@ -53,12 +52,12 @@ type Options struct {
 	Clock   clock.WithTicker
 	Log     logr.Logger
 
-	rehearsed *rehearsal.Memory
+	rehearsed *validate.Memory
 }
 
 // New returns the production engine, which uses the manifests packages.
 func New(o Options) Engine {
-	o.rehearsed = rehearsal.NewMemory()
+	o.rehearsed = validate.NewMemory()
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
@@ -180,7 +179,7 @@ func (e *engine) render(ctx context.Context, snapshot *git.Snapshot, request Ren
 	)
 	r.configure(snapshot)
 	for _, s := range state.Skipped {
-		r.Warnings = append(r.Warnings, "not expanded: "+s.Reason)
+		r.Warnings = append(r.Warnings, "not expanded: "+s.Error())
 	}
 	if e.Partial {
 		r.Unread = unreadOf(state)
@@ -200,15 +199,9 @@ func (r *Rendered) configure(snapshot *git.Snapshot) {
 // unreadOf returns the charts and sources that an expansion has skipped although the manifests need them.
 func unreadOf(expanded *gitops.Result) (unread []manifests.Problem) {
 	const most = 50 // they go into the report, which has a limit
-	for _, s := range expanded.Skipped {
-		if !s.OnPurpose {
-			reason := text.Line(strings.TrimPrefix(s.Reason, s.Origin.String()+": "), 2000)
-			unread = append(unread, manifests.Problemf(manifests.NotChecked, s.Origin, "%s", reason))
-		}
-	}
-	for _, w := range expanded.Warnings {
-		if w.Unchecked() {
-			unread = append(unread, w)
+	for _, p := range slices.Concat(expanded.Skipped, expanded.Warnings) {
+		if p.Unchecked() {
+			unread = append(unread, manifests.Problemf(p.Rule, p.Origin, "%s", text.Line(p.Message, 2000)))
 		}
 	}
 	return unread[:min(len(unread), most)]
@@ -289,10 +282,7 @@ func (e *engine) orderOptions(secretNamespaces []string, kinds KnownKinds, units
 	}
 	return order.Options{
 		Simulated: simulated, Partial: e.Partial, Units: units, ExistingNamespace: func(name string) bool { return existing[name] },
-		KnownKind: func(gvk schema.GroupVersionKind) (namespaced, known bool) {
-			namespaced, known = kinds[gvk.GroupKind()]
-			return namespaced, known
-		},
+		KnownKind: order.Kinds(kinds),
 	}
 }
 
@@ -340,7 +330,7 @@ func (e *engine) Apply(
 		Confidential: rendered.Confidential,
 		Progress:     func(p apply.Progress) { onProgress(progressOf(p)) },
 	})
-	if _, unordered := errors.AsType[order.Faults](err); unordered {
+	if _, unordered := errors.AsType[manifests.Problems](err); unordered {
 		return nil, InputFault(v1beta1.ReasonStateInvalid, err)
 	}
 	objects := make([]report.Object, 0, len(result.Objects))

@@ -14,9 +14,9 @@ import (
 func TestUnreadAreThePartsThatAreMissing(t *testing.T) {
 	got := manifests.Lines(unreadOf(&gitops.Result{
 		Warnings: []manifests.Problem{manifests.Warningf("other"), manifests.Problemf(manifests.NotChecked, manifests.Origin{File: "chart"}, "offline")},
-		Skipped: []gitops.Skipped{
-			{Reason: "suspended", OnPurpose: true},
-			{Origin: manifests.Origin{File: "a.yaml", Line: 3}, Reason: "a.yaml:3: needs\na ConfigMap"},
+		Skipped: manifests.Problems{
+			{Message: "suspended"},
+			{Rule: manifests.NotChecked, Origin: manifests.Origin{File: "a.yaml", Line: 3}, Message: "needs\na ConfigMap"},
 		},
 	}))
 	if want := []string{"a.yaml:3: needs a ConfigMap [not-checked]", "chart: offline [not-checked]"}; !slices.Equal(got, want) {

@@ -10,9 +10,9 @@ import (
 )
 
 func TestTextOfARepositoryIsEscaped(t *testing.T) {
-	found := &lint.Report{Findings: []lint.Finding{{
+	found := &lint.Report{Findings: []lint.Finding{{Problem: manifests.Problem{
 		Rule: "r", Severity: lint.Note, Origin: manifests.Origin{File: "a,b:c"}, Message: "1%0A\n::error::|<img>", Fix: "Fix.",
-	}}}
+	}}}}
 	clusters := []*try.Cluster{try.Linted([]string{"a\n::error::"}, found, nil)}
 	var commands, summary strings.Builder
 	GitHub(&commands, clusters)

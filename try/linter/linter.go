@@ -11,9 +11,11 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
@@ -82,6 +84,16 @@ func (l Linter) Check(ctx context.Context, snapshot *git.Snapshot, paths []strin
 		}
 	}
 	out.Objects = in.Objects
+	if out.Expanded != nil {
+		objects := manifests.Optional(in.Objects, options.Optional)
+		in.Invalid, err = validate.Offline(ctx, objects, validate.Options{Release: in.Release, Confidential: out.Expanded.Confidential})
+		if err != nil {
+			in.Faults = append(in.Faults, manifests.Problem{
+				Rule: manifests.NotChecked, Message: "the values in the objects were not validated: " + err.Error(),
+				Fix: "Install " + helper.Name + " beside refloat.",
+			})
+		}
+	}
 	out.Report, err = lint.Run(in)
 	return out, err
 }
@@ -131,8 +143,8 @@ func (r *Result) input(ctx context.Context, snapshot *git.Snapshot, paths []stri
 	}
 	in.Given, in.Empty = o.BootstrapSecrets, rendered.Empty
 	for _, s := range rendered.Skipped {
-		if s.OnPurpose {
-			warnings = append(warnings, "skipped: "+s.Reason)
+		if !s.Unchecked() {
+			warnings = append(warnings, "skipped: "+s.Error())
 		} else {
 			in.Unread = append(in.Unread, s)
 		}

@@ -10,17 +10,17 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/specrules"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal/validate"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
+	"github.com/refloat-dev/refloat/manifests/check/validate/apiserver"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 	"github.com/refloat-dev/refloat/manifests/render/sops/opener"
 )
 
 func init() {
 	helper.Provide(sops.Function, opener.Open)
-	helper.Provide(rehearsal.Function, validate.Create)
-	helper.Provide(rehearsal.DefinitionFunction, validate.Definition)
-	helper.Provide(rehearsal.CustomFunction, validate.Custom)
+	helper.Provide(validate.Function, apiserver.Create)
+	helper.Provide(validate.DefinitionFunction, apiserver.Definition)
+	helper.Provide(validate.CustomFunction, apiserver.Custom)
 	helper.Provide(helper.SpecFunction, brokenRules)
 }
 

@@ -66,7 +66,7 @@ func object(id manifests.ID, why string) Need {
 // neededKey covers the keys that decrypt the repository. A key that was given and does not fit stays an error.
 func neededKey(c *checker, f Finding) Need {
 	decrypts := func(it *item) bool {
-		return it.Beside(index.Secret, nested.String(it.Spec, "decryption", "secretRef", "name")) == f.missing
+		return it.Beside(index.Secret, nested.String(it.Spec, "decryption", "secretRef", "name")) == f.Missing
 	}
 	switch {
 	case f.Rule == "sops-key" && len(gitops.SOPSKeys(c.in.Given).Names()) == 0:
@@ -74,7 +74,7 @@ func neededKey(c *checker, f Finding) Need {
 	case f.Rule == "sealed-secrets-key" && f.Subject == sealedSecretsName:
 		return Need{What: "the key of Sealed Secrets from the present cluster", Key: true}
 	case f.Rule == "missing-secret" && slices.ContainsFunc(c.OfKind(index.FluxKustomization), decrypts):
-		need := object(f.missing, "with the key for SOPS")
+		need := object(f.Missing, "with the key for SOPS")
 		need.Key = slices.ContainsFunc(c.Items, func(it *item) bool { return it.Raw["sops"] != nil })
 		return need
 	}
@@ -88,7 +88,7 @@ var (
 
 // neededByTool covers Flux and Argo CD, and what is created when they are installed.
 func neededByTool(c *checker, f Finding) Need {
-	switch id := f.missing; {
+	switch id := f.Missing; {
 	case f.Rule == "missing-definition" && (f.Subject == fluxTool.name || f.Subject == argoTool.name):
 		return Need{What: f.Subject}
 	case f.Rule == "missing-definition" && f.Object.Group == index.FluxInstance.Group && len(c.OfKind(index.FluxInstance)) > 0:
@@ -141,7 +141,7 @@ func rootSource(c *checker, source *item) bool {
 
 // neededFromPlatform covers what clouds and distributions install, and what the user has named.
 func neededFromPlatform(c *checker, f Finding) Need {
-	id, platform := f.missing, ""
+	id, platform := f.Missing, ""
 	switch f.Rule {
 	case "default-storage-class":
 		return Need{What: "a default StorageClass"}

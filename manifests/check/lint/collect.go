@@ -87,17 +87,16 @@ type cause struct {
 func (f finding) about(items []*item) Finding {
 	r := rule(f.rule)
 	sample := text.AndMore(items[0].ID.String(), len(items))
-	out := Finding{
+	out := Finding{Why: cmp.Or(f.why, r.Why), Limit: f.limit, Problem: manifests.Problem{
 		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].ID, Origin: items[0].Origin,
-		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample), Why: cmp.Or(f.why, r.Why),
-		Fix: cmp.Or(f.fix, r.Fix), Limit: f.limit, missing: f.missing,
-	}
+		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample), Fix: cmp.Or(f.fix, r.Fix), Missing: f.missing,
+	}}
 	if len(f.by) > 0 {
 		from := "one of the charts or sources that were not rendered"
 		if len(f.by) == 1 {
 			from = f.by[0].ID.String() + ", which was not rendered"
 		}
-		out.Severity = out.Severity.lowered()
+		out.Severity = out.Severity.Lowered()
 		out.Message += "; it may come from " + from
 		out.Why = "This is a problem only if no chart or source creates it."
 		out.Fix = "None if it comes from there. Otherwise: " + out.Fix
@@ -111,7 +110,7 @@ func (f finding) about(items []*item) Finding {
 // withoutObject returns a finding about a place, with the severity and the advice of its rule.
 func withoutObject(name string, at manifests.Origin, message string) Finding {
 	r := rule(name)
-	return Finding{Rule: name, Severity: r.Severity, Origin: at, Message: message, Why: r.Why, Fix: r.Fix}
+	return Finding{Problem: manifests.Problem{Rule: name, Severity: r.Severity, Origin: at, Message: message, Fix: r.Fix}, Why: r.Why}
 }
 
 // ignores reports whether the annotation of the object suppresses a rule.

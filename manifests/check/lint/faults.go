@@ -14,7 +14,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
@@ -29,15 +28,15 @@ func FaultsOf(err error) []manifests.Problem {
 		}
 		return out
 	}
-	var f manifests.Problem
-	if input, ok := errors.AsType[*manifests.Problem](err); ok {
-		f = *input
-	} else if definition, ok := errors.AsType[*flux.DefinitionError](err); ok {
-		f.Origin = definition.Origin.In("")
-		f.Message = strings.TrimPrefix(definition.Error(), f.Origin.String()+": ")
-	} else {
+	// A definition's problem can wrap one with the exact place in a file.
+	found := cmp.Or(
+		manifests.FindProblem(err, func(p *manifests.Problem) bool { return p.Object == manifests.ID{} }),
+		manifests.FindProblem(err, func(*manifests.Problem) bool { return true }),
+	)
+	if found == nil {
 		return nil
 	}
+	f := *found
 	f.Err = err
 	if errors.Is(err, render.ErrRemote) || errors.Is(err, render.ErrProgram) { // the file is valid, and Argo CD or Flux may render it
 		f.Rule = manifests.NotChecked

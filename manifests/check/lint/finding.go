@@ -2,7 +2,6 @@ package lint
 
 import (
 	"cmp"
-	"fmt"
 	"path"
 	"regexp"
 	"slices"
@@ -13,53 +12,21 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
-// Severity is how certain it is that a new cluster fails.
-type Severity string
+// Severity and its values are those of package manifests.
+type Severity = manifests.Severity
 
+// These are the severities.
 const (
-	// Error means that a new cluster does not start correctly.
-	Error Severity = "error"
-	// Warning means that a new cluster may not start correctly.
-	Warning Severity = "warning"
-	// Note means that a new cluster starts, but differs from what the repository suggests.
-	Note Severity = "note"
+	Error   = manifests.Error
+	Warning = manifests.Warning
+	Note    = manifests.Note
 )
 
-var weight = map[Severity]int{Note: 1, Warning: 2, Error: 3}
-
-// ParseSeverity parses the name of a severity.
-func ParseSeverity(text string) (Severity, error) {
-	if s := Severity(text); weight[s] > 0 {
-		return s, nil
-	}
-	return "", fmt.Errorf("unknown severity %q; use error, warning or note", text)
-}
-
-// AtLeast reports whether s is as severe as other, or more severe.
-func (s Severity) AtLeast(other Severity) bool { return weight[s] >= weight[other] }
-
-// lowered returns the next lower severity.
-func (s Severity) lowered() Severity {
-	if s == Error {
-		return Warning
-	}
-	return Note
-}
-
-// Finding is a problem in a repository.
+// Finding is a problem in a report. Its rule, severity and fix are always set.
 type Finding struct {
-	Rule     string   `json:"rule"`
-	Severity Severity `json:"severity"`
-	// Object is the object with the problem. It is zero if a file could not be rendered.
-	Object manifests.ID     `json:"object,omitzero"`
-	Origin manifests.Origin `json:"origin,omitzero"`
-	// Subject is the cause of the problem, for example the missing object.
-	Subject string `json:"subject,omitempty"`
-	// Message describes the problem, Why explains why it only affects a new cluster, and Fix
-	// describes what to do. Each is one sentence.
-	Message string `json:"message"`
-	Why     string `json:"why"`
-	Fix     string `json:"fix"`
+	manifests.Problem
+	// Why explains why the problem only affects a new cluster. Like Message and Fix, it is one sentence.
+	Why string `json:"why"`
 	// Also contains other objects with the same problem and cause.
 	Also []manifests.ID `json:"also,omitempty"`
 	// IgnoredByFile is true if an Ignore suppresses the finding, and not an annotation.
@@ -74,8 +41,6 @@ type Finding struct {
 
 	// chart is true if the finding is about a skipped chart that no object names.
 	chart bool
-	// missing is as in finding.
-	missing manifests.ID
 }
 
 func (f Finding) fingerprint() string {
@@ -137,9 +102,6 @@ type Ignore struct {
 	// Reason is for readers.
 	Reason string `json:"reason,omitempty"`
 }
-
-// Missing returns the object that does not exist, if that is the problem.
-func (f Finding) Missing() manifests.ID { return f.missing }
 
 // Selects reports whether the entry is for a finding.
 func (i Ignore) Selects(f Finding) bool {
@@ -216,7 +178,7 @@ func settle(all []Finding) []Finding {
 	slices.SortStableFunc(all, func(a, b Finding) int {
 		return cmp.Or(strings.Compare(a.Origin.File, b.Origin.File), cmp.Compare(a.Origin.Line, b.Origin.Line),
 			strings.Compare(a.Rule, b.Rule), a.Object.Compare(b.Object), strings.Compare(a.Subject, b.Subject),
-			cmp.Compare(weight[b.Severity], weight[a.Severity]), strings.Compare(a.Message, b.Message))
+			b.Severity.Compare(a.Severity), strings.Compare(a.Message, b.Message))
 	})
 	out, seen := all[:0], map[string]bool{}
 	for _, f := range all {

@@ -86,7 +86,7 @@ func (r repository) planned(t *testing.T) {
 	}
 	same(t, units, r.want["unit"]...)
 	for _, s := range result.Skipped {
-		t.Errorf("not expanded: %s", s.Reason)
+		t.Errorf("not expanded: %s", s.Error())
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 // refusedDefinitions reports CRDs that the admission policy of Gateway API refuses. Refloat creates them
 // before the policy takes effect, but Flux applies them again.
 func refusedDefinitions(c *checker, graph *order.Graph) {
-	for _, r := range graph.Refusals {
+	for _, r := range graph.RefusedCRDs {
 		crd, policy, binding := c.Get(r.Definition), c.Get(r.Policy), c.Get(r.Binding)
 		if crd == nil || policy == nil || binding == nil {
 			continue

@@ -37,7 +37,9 @@ type Input struct {
 	// Faults are errors in files that could not be rendered.
 	Faults []manifests.Problem
 	// Unread are definitions that could not be expanded.
-	Unread []gitops.Skipped
+	Unread []manifests.Problem
+	// Invalid are the objects that an API server would refuse, from validate.Offline.
+	Invalid []manifests.Problem
 	// Empty are definitions that were expanded to no object.
 	Empty []manifests.Object
 	// Ignore is as in Report.Ignore.
@@ -71,7 +73,7 @@ var checks = []func(*checker){
 	registries, imageNames,
 	retiredSources, operatorAPIs,
 	waves, cycles, besideRelease, startChecks,
-	listKeys, selectors, sizes,
+	invalidObjects, listKeys, sizes,
 	quotas, limitRanges, podSecurity, networkPolicies,
 	sealedSecrets, expiring, decryption, missingControllers, generatedFields,
 	jobs, subscriptions, mistakes,

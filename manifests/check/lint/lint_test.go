@@ -12,7 +12,6 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
-	"github.com/refloat-dev/refloat/manifests/gitops"
 )
 
 func object(apiVersion, kind, namespace, name string, rest map[string]any) manifests.Object {
@@ -116,7 +115,7 @@ func TestTheFixOfAnUnreadSourceFitsTheReason(t *testing.T) {
 		manifests.NoBootstrapSecret: "missing object",
 		"":                          "--mirror",
 	} {
-		report, err := lint.Run(lint.Input{Unread: []gitops.Skipped{{Reason: "not read", Obstacle: reason}}})
+		report, err := lint.Run(lint.Input{Unread: []manifests.Problem{{Rule: manifests.NotChecked, Message: "not read", Err: reason}}})
 		if err != nil || len(report.Findings) != 1 || !strings.Contains(report.Findings[0].Fix, want) {
 			t.Errorf("%s: %+v, %v", reason, report, err)
 		}

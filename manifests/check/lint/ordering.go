@@ -105,46 +105,24 @@ func contradiction(c *checker, it, needed *item, severity Severity, how string) 
 	}
 }
 
-// cycles reports cycles in the declared order. It leaves out problems that other rules
-// report, so that the graph can be built.
+// cycles reports what keeps the objects from being ordered. Missing kinds, namespaces and dependencies have rules of their own,
+// which know what an unread chart may bring.
 func cycles(c *checker) {
 	fluxCycles(c)
-	graphed := make([]manifests.Object, 0, len(c.Items))
-	scopes := map[schema.GroupKind]bool{}
+	var objects []manifests.Object
 	for _, it := range c.Items {
-		namespaced, seen := scopes[it.ID.GroupKind()]
-		if !seen {
-			namespaced = it.ID.Namespace != ""
-			scopes[it.ID.GroupKind()] = namespaced
-		}
-		if namespaced == (it.ID.Namespace != "") {
-			graphed = append(graphed, it.Object)
-		}
+		objects = append(objects, it.Object)
 	}
-	graph, err := order.Build(graphed, order.Options{
-		Units: c.in.Units,
-		KnownKind: func(gvk schema.GroupVersionKind) (bool, bool) {
-			return scopes[gvk.GroupKind()], !c.installedLater(gvk.GroupKind())
-		},
-		ExistingNamespace: func(string) bool { return true },
-		SkipReference: func(from manifests.ID, text string) bool {
-			to, err := order.ParseReference(text)
-			return err != nil || to == from || c.Get(to) == nil
-		},
-	})
-	if err == nil {
+	graph, problems := order.Inspect(objects, order.Options{Units: c.in.Units, KnownKind: order.Kinds(c.known)})
+	if graph != nil {
 		deadlocks(c, graph)
 		refusedDefinitions(c, graph)
 	}
-	var faults order.Faults
-	if err != nil && !errors.As(err, &faults) {
-		faults = order.Faults{err}
-	}
-	for _, fault := range faults {
-		if cycle, ok := errors.AsType[*order.CycleError](fault); ok {
+	for _, p := range problems {
+		if cycle, ok := errors.AsType[*order.CycleError](p.Err); ok {
 			reportCycle(c, cycle.Steps)
-		} else {
-			c.found = append(c.found, withoutObject("order-fault", manifests.Origin{}, strings.ReplaceAll(fault.Error(), "\n", " ")))
+		} else if p.Rule == manifests.OrderFault {
+			c.found = append(c.found, withoutObject(p.Rule, p.Origin, p.Message))
 		}
 	}
 }

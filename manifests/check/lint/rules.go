@@ -1,5 +1,7 @@
 package lint
 
+import "github.com/refloat-dev/refloat/manifests"
+
 var kindRules = []Rule{
 	{"invalid-manifest", Error, "A file cannot be rendered",
 		"The running cluster still has the old version. A new cluster would get nothing.",
@@ -38,12 +40,12 @@ var kindRules = []Rule{
 	{"object-too-large", Error, "An object is larger than an API server stores",
 		"A new cluster refuses it.",
 		"Split it, or shorten descriptions."},
-	{"duplicate-list-key", Error, "A list has a duplicate key",
-		"The running cluster may have the object from before. A new one refuses it.",
+	{"duplicate-list-key", Warning, "A list has a duplicate key",
+		"The running cluster may have the object from client-side apply. Server-side apply refuses it.",
 		"Remove one of the entries."},
-	{"selector-mismatch", Error, "A workload does not select its own pods",
-		"A new cluster refuses it. The running one may have it from before the labels changed.",
-		"Make spec.selector match the labels of the pod template."},
+	{manifests.InvalidObject, Error, "The API server refuses an object",
+		"The running cluster may have an earlier version of it, or have it from before the rule. A new one does not create it.",
+		"Correct the field in the message."},
 }
 
 var referenceRules = []Rule{
@@ -113,7 +115,7 @@ var orderRules = []Rule{
 	{"crd-needed-at-start", Error, "An operator looks for a CRD only when it starts",
 		"The running operator was restarted after the CRD was installed. On a new cluster it ignores the objects.",
 		"Install the CRD before the operator. If every new cluster has it, use --known-kind or spec.knownKinds of the plan."},
-	{"order-fault", Error, "The objects cannot be ordered",
+	{manifests.OrderFault, Error, "The objects cannot be ordered",
 		"The running cluster needs no order. A new one cannot be created without one.",
 		"Fix the problem in the message."},
 }

@@ -29,11 +29,11 @@ func (s *state) installedLater(gk schema.GroupKind) bool {
 // deadlocks reports those that the check of waves does not.
 func deadlocks(c *checker, graph *order.Graph) {
 	for _, d := range graph.Deadlocks {
-		it, needed := c.Get(d.Workload), c.Get(d.Needs)
-		if it == nil || c.bootstrapSecrets[d.Needs] || needed != nil && needed.Origin.Unit == it.Origin.Unit && blocking[d.Needs.GroupKind()] {
-			continue
+		it, needed := c.Get(d.Object), c.Get(d.Missing)
+		inWaves := needed != nil && it != nil && needed.Origin.Unit == it.Origin.Unit && blocking[d.Missing.GroupKind()]
+		if it != nil && !inWaves && !c.bootstrapSecrets[d.Missing] {
+			c.report(it, finding{rule: "order-deadlock", subject: d.Missing.String(), message: d.Message})
 		}
-		c.report(it, finding{rule: "order-deadlock", subject: d.Needs.String(), message: d.Message})
 	}
 }
 

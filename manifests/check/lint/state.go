@@ -192,3 +192,8 @@ func (s *state) definedBy(group string) []*item {
 func (s *state) createdBy(namespace string) []*item {
 	return where(s.opaque, func(it *item) bool { return it.ID.Namespace != namespace })
 }
+
+// itemOf returns the object with a problem. One that a generator makes is not in the index.
+func (s *state) itemOf(p manifests.Problem) *item {
+	return cmp.Or(s.Get(p.Object), &item{ID: p.Object, Object: manifests.Object{Origin: p.Origin}})
+}

@@ -30,16 +30,8 @@ var coverageRules = []Rule{
 // unread reports the definitions in Input.Unread.
 func unread(c *checker) {
 	for _, u := range c.in.Unread {
-		it := c.Get(u.Definition)
-		if it == nil {
-			it = &item{ID: u.Definition, Object: manifests.Object{Origin: u.Origin}}
-		}
-		c.report(it, finding{
-			rule:    manifests.NotChecked,
-			subject: sharedCause(u.Obstacle),
-			fix:     uncheckedFix(u.Obstacle),
-			message: strings.TrimPrefix(u.Reason, u.Origin.String()+": "),
-		})
+		obstacle := manifests.ObstacleOf(u.Err)
+		c.report(c.itemOf(u), finding{rule: u.Rule, subject: sharedCause(obstacle), fix: uncheckedFix(obstacle), message: u.Message})
 	}
 	for _, it := range c.Items {
 		if who := it.Facts().Deploys; who != "" {
@@ -99,9 +91,6 @@ func uncheckedFix(obstacle manifests.Obstacle) string {
 	}
 	return rule(manifests.NotChecked).Fix
 }
-
-// Unchecked reports whether the finding is about a part of the repository that could not be read.
-func (f Finding) Unchecked() bool { return f.Rule == manifests.NotChecked }
 
 // Unchecked returns a text such as "3 charts could not be checked"; "" if everything was read.
 func (r *Report) Unchecked() string {

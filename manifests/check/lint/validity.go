@@ -3,6 +3,7 @@ package lint
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -12,29 +13,28 @@ import (
 	"github.com/refloat-dev/refloat/manifests/packed"
 )
 
-// keyed is a list that is merged by keys. Each entry must have a unique key.
+// invalidObjects reports Input.Invalid. The values that a definition takes from a Secret are unknown without its key.
+func invalidObjects(c *checker) {
+	lacksValues := len(c.in.OpaqueSecrets) > 0 || Encrypted(c.in.Objects) != ""
+	for _, p := range c.in.Invalid {
+		f := finding{rule: p.Rule, severity: p.Severity, message: strings.ReplaceAll(p.Message, "{}", "{ }")}
+		if lacksValues && c.units[p.Origin.Unit].Definition != (manifests.ID{}) {
+			f.severity = Warning
+			f.message += "; the cause may be a value from a Secret, which is unknown here"
+		}
+		c.report(c.itemOf(p), f)
+	}
+}
+
+// keyed is a list that server-side apply merges by keys, and in which the API server itself accepts a key twice.
 type keyed struct {
 	field string
 	keys  []string
-	// refused is true if the API server always rejects duplicates. Otherwise, only server-side
-	// apply does.
-	refused bool
 }
 
 var (
-	podLists = []keyed{
-		{"volumes", []string{"name"}, true},
-		{"imagePullSecrets", []string{"name"}, false},
-		{"topologySpreadConstraints", []string{"topologyKey", "whenUnsatisfiable"}, true},
-		{"hostAliases", []string{"ip"}, false},
-	}
-	containerLists = []keyed{
-		{"env", []string{"name"}, false},
-		{"ports", []string{"containerPort", "protocol"}, false},
-		{"volumeMounts", []string{"mountPath"}, true},
-		{"volumeDevices", []string{"devicePath"}, true},
-	}
-	servicePorts = keyed{"ports", []string{"port", "protocol"}, true}
+	podLists       = []keyed{{"imagePullSecrets", []string{"name"}}, {"hostAliases", []string{"ip"}}}
+	containerLists = []keyed{{"env", []string{"name"}}, {"ports", []string{"containerPort", "protocol"}}}
 )
 
 // listKeys finds duplicate entries.
@@ -46,17 +46,11 @@ func listKeys(c *checker) {
 		for _, k := range podLists {
 			repeated(c, w.Item, w.Pod, k, "its pods")
 		}
-		names := map[string]any{"containers": []any{}}
 		for _, x := range containers(w) {
-			names["containers"] = append(names["containers"].([]any), x.raw)
 			for _, k := range containerLists {
 				repeated(c, w.Item, x.raw, k, x.name)
 			}
 		}
-		repeated(c, w.Item, names, keyed{"containers", []string{"name"}, true}, "its pods")
-	}
-	for _, it := range c.OfKind(index.Service) {
-		repeated(c, it, it.Spec, servicePorts, "it")
 	}
 }
 
@@ -76,52 +70,28 @@ func repeated(c *checker, it *item, of map[string]any, k keyed, who string) {
 			seen[key] = true
 			continue
 		}
-		f := finding{rule: "duplicate-list-key", subject: who + " " + k.field + " " + key,
-			message: fmt.Sprintf("%s of %s has %s twice in %s", who, it.ID, key, k.field)}
-		if !k.refused {
-			f.severity = Warning
-		}
-		c.report(it, f)
-	}
-}
-
-// selectors reports workloads whose selector does not match their own pods.
-func selectors(c *checker) {
-	for _, w := range c.workloads {
-		if w.ID.Group != "apps" {
-			continue
-		}
-		raw := nested.Map(w.Spec, "selector")
-		selector, ok := manifests.ParseSelector(raw)
-		if len(raw) == 0 || ok && !selector.Matches(w.PodLabels) {
-			c.report(w.Item, finding{
-				rule:    "selector-mismatch",
-				message: fmt.Sprintf("the selector of %s does not select the labels of its own pod template", w.ID),
-			})
-		}
+		c.report(it, finding{rule: "duplicate-list-key", subject: who + " " + k.field + " " + key,
+			message: fmt.Sprintf("%s of %s has %s twice in %s", who, it.ID, key, k.field)})
 	}
 }
 
 const (
 	// etcdBytes is the default size limit of a request to etcd.
 	etcdBytes = 1536 << 10
-	// dataBytes is the size limit of the data in a Secret or ConfigMap.
-	dataBytes = 1 << 20
 	// annotationBytes is the size limit of all annotations of an object. Client-side apply
 	// stores a copy of the object in an annotation.
 	annotationBytes = 256 << 10
 )
 
-// sizes reports objects that are too large for the API server.
+// sizes reports objects that are too large for etcd or for client-side apply.
 func sizes(c *checker) {
 	clientSide := len(c.OfKind(index.Application, index.ApplicationSet)) > 0
 	for _, it := range c.Items {
 		size := encodedSize(it)
 		switch {
 		case size > etcdBytes:
-			tooLarge(c, it, size, etcdBytes)
-		case (it.Is(index.ConfigMap) || it.Is(index.Secret)) && payload(it) > dataBytes:
-			tooLarge(c, it, payload(it), dataBytes)
+			c.report(it, finding{rule: "object-too-large", message: fmt.Sprintf(
+				"%s has %d KiB, more than the %d KiB that an API server stores", it.ID, size>>10, etcdBytes>>10)})
 		case clientSide && size > annotationBytes:
 			c.report(it, finding{rule: "last-applied-too-large", message: fmt.Sprintf(
 				"%s has %d KiB, too large for the annotation of client-side apply", it.ID, size>>10)})
@@ -142,32 +112,6 @@ func encodedSize(it *item) int {
 		encodedSizes.Add(digest, size)
 	}
 	return size
-}
-
-func tooLarge(c *checker, it *item, has, most int) {
-	c.report(it, finding{
-		rule:    "object-too-large",
-		message: fmt.Sprintf("%s has %d KiB, more than the %d KiB that an API server stores", it.ID, has>>10, most>>10),
-	})
-}
-
-// payload returns the size of a Secret or ConfigMap as the API server calculates it.
-func payload(it *item) int {
-	n := 0
-	for _, v := range nested.StringMap(it.Raw, "data") {
-		if it.Is(index.Secret) {
-			n += len(v) / 4 * 3
-		} else {
-			n += len(v)
-		}
-	}
-	for _, v := range nested.StringMap(it.Raw, "stringData") {
-		n += len(v)
-	}
-	for _, v := range nested.StringMap(it.Raw, "binaryData") {
-		n += len(v) / 4 * 3
-	}
-	return n
 }
 
 // jobs reports Jobs with a TTL. They cannot be verified after they are deleted.

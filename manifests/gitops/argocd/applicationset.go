@@ -106,7 +106,7 @@ type params = map[string]any
 func (s *set) generator(i int, g map[string]any) error {
 	all, err := s.generate(g, 0)
 	if reason := reasonOf(err); reason != "" {
-		s.out.LeftOut = append(s.out.LeftOut, fmt.Sprintf("%s: spec.generators[%d]: %s", where(s.object), i, reason))
+		s.out.LeftOut = append(s.out.LeftOut, fmt.Sprintf("spec.generators[%d]: %s", i, reason))
 		s.out.Cause = cmp.Or(s.out.Cause, err)
 		return nil
 	}

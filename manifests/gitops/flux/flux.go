@@ -10,6 +10,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -136,7 +137,7 @@ type Expansion struct {
 // may still render.
 //
 // It returns *NotYetError if an input is missing, *manifests.SkippedError if the definition cannot or must
-// not be expanded here, and *DefinitionError if the definition is invalid.
+// not be expanded here, and a *manifests.Problem if the definition is invalid.
 func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, waitForOptional bool) (*Expansion, error) {
 	r := &reader{def: def, unit: UnitName(def.ID()), state: s, waitForOptional: waitForOptional, closed: e.Closed}
 	r.Behavior = e.Behavior
@@ -179,25 +180,6 @@ type NotYetError struct {
 func (e *NotYetError) Error() string { return e.Err.Error() }
 func (e *NotYetError) Unwrap() error { return e.Err }
 
-// DefinitionError means that a definition is invalid.
-type DefinitionError struct {
-	Origin manifests.Origin
-	Unit   string
-	// Field is the invalid field; "" if there is no single one.
-	Field string
-	Err   error
-}
-
-func (e *DefinitionError) Error() string {
-	field := e.Field
-	if field != "" {
-		field += " "
-	}
-	return fmt.Sprintf("%s: %s: %s%v", e.Origin, e.Unit, field, e.Err)
-}
-
-func (e *DefinitionError) Unwrap() error { return e.Err }
-
 // reader reads one definition.
 type reader struct {
 	Behavior
@@ -211,8 +193,12 @@ type reader struct {
 	redact []string
 }
 
+// faultf returns the problem of an invalid definition. field is empty if there is no single one.
 func (r *reader) faultf(field, format string, args ...any) error {
-	return &DefinitionError{Origin: r.def.Origin, Unit: r.unit, Field: field, Err: fmt.Errorf(format, args...)}
+	cause := fmt.Errorf(format, args...)
+	p := manifests.Problemf("", r.def.Origin, "%s %v", strings.TrimSpace(r.unit+": "+field), cause)
+	p.Object, p.Err = r.def.ID(), cause
+	return &p
 }
 
 func (r *reader) notYetf(field, format string, args ...any) error {
@@ -231,13 +217,17 @@ func (r *reader) pitfallf(rule string, at manifests.Origin, format string, args 
 	r.warnings = append(r.warnings, manifests.Problemf(rule, at, format, args...))
 }
 
+// ownProblem returns the result of faultf in an error, or nil.
+func (r *reader) ownProblem(err error) *manifests.Problem {
+	return manifests.FindProblem(err, func(p *manifests.Problem) bool { return p.Object == r.def.ID() })
+}
+
 // explained adds the definition to an error that does not name it yet.
 func (r *reader) explained(err error) error {
-	var known *DefinitionError
-	if errors.As(err, &known) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
+	if r.ownProblem(err) != nil || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
 		return err
 	}
-	return &DefinitionError{Origin: r.def.Origin, Unit: r.unit, Err: err}
+	return r.faultf("", "%w", err)
 }
 
 // id returns the ID of an object. The default namespace is that of the definition.

@@ -147,11 +147,11 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 // unrendered converts the error of a chart.
 func (r *reader) unrendered(from ChartSource, err error) error {
 	var skipped *manifests.SkippedError
-	var own *DefinitionError // from a post-renderer, not from the chart
+	own := r.ownProblem(err) // from a post-renderer, not from the chart
 	switch {
 	case errors.As(err, &skipped):
 		return &manifests.SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf("spec.chart", "(%s) %w", from.From, skipped.Err)}
-	case errors.As(err, &own):
+	case own != nil:
 		return own
 	}
 	return r.faultf("spec.chart", "(%s) cannot be rendered: %w", from.blamed(err), err)

@@ -76,7 +76,7 @@ func (r *reader) rendered(path string, err error) error {
 	var missing *render.MissingPathError
 	var input *manifests.Problem
 	switch {
-	case errors.As(err, new(*DefinitionError)):
+	case r.ownProblem(err) != nil:
 		return err
 	case errors.As(err, &missing):
 		return r.faultf("spec.path", "is wrong: %w", err)

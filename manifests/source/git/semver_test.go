@@ -54,7 +54,7 @@ func TestFetchOfAVersionRange(t *testing.T) {
 		err := fetchFails(t, Options{URL: url, SemVer: "3.x"}, `"3.x"`, "the newest are v2.0.0-rc.1, v1.10.0, v1.2.0")
 		mustAs[*RefNotFoundError](t, err)
 		fetchFails(t, Options{URL: url, SemVer: "1.x", Branch: "main"}, "only one of branch")
-		fetchFails(t, Options{URL: url, SemVer: "ooh"}, `"ooh" is not valid`)
+		fetchFails(t, Options{URL: url, SemVer: "ooh"}, `"ooh" is not a version range`)
 	}
 	none := newRepo(t)
 	none.commit(map[string]string{"a": "b"})

@@ -85,7 +85,7 @@ func checkImages(ctx context.Context, env cli.Env, rendered *preview, query imag
 	for _, fault := range rendered.Faults {
 		env.Say("skipped: %v", rendered.Private.ScrubError(fault))
 	}
-	unread := slices.DeleteFunc(slices.Clone(rendered.Skipped), func(s gitops.Skipped) bool { return s.OnPurpose })
+	unread := slices.DeleteFunc(slices.Clone(rendered.Skipped), func(p manifests.Problem) bool { return !p.Unchecked() })
 	found := images.NewRegistries(time.Now).Check(ctx, in, query)
 	images.Explain(found)
 	for i := range found {

@@ -82,7 +82,7 @@ func (o *lintOptions) checkArgs(_ *cobra.Command, args []string) error {
 	case (o.git == "") == (o.file == ""):
 		return cli.UsageError("nothing to lint. Try: refloat lint --git . --path DIR")
 	}
-	_, err := lint.ParseSeverity(o.failOn)
+	_, err := manifests.ParseSeverity(o.failOn)
 	return cmp.Or(o.checkPaths(), cli.BadInput(err), o.checkSecrets())
 }
 

@@ -302,7 +302,8 @@ func (o *planOptions) showOrder(env cli.Env, snapshot *git.Snapshot, rendered *p
 
 // withSkipped adds to an error about missing CRDs that the skipped charts may have them.
 func withSkipped(err error, rendered *gitops.Result, offline bool) error {
-	if !errors.Is(err, order.ErrUndefined) || !slices.ContainsFunc(rendered.Skipped, func(s gitops.Skipped) bool { return !s.OnPurpose }) {
+	problems, _ := errors.AsType[manifests.Problems](err)
+	if !problems.Has(manifests.MissingDefinition) || !rendered.Skipped.Has(manifests.NotChecked) {
 		return err
 	}
 	hint := "The skipped charts and sources probably have the missing CRDs."
@@ -359,6 +360,6 @@ type planView struct {
 func warnExpanded(env cli.Env, rendered *gitops.Result) {
 	env.Warn(manifests.Lines(rendered.Warnings))
 	for _, s := range rendered.Skipped {
-		env.Say("skipped: %s", s.Reason)
+		env.Say("skipped: %s", s.Error())
 	}
 }

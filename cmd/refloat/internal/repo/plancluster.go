@@ -118,5 +118,5 @@ func lintCluster(
 		from = name.From
 	}
 	at := manifests.ParseOrigin(cmp.Or(from, plan.Spec.Cluster.Path))
-	return nil, []manifests.Problem{{Origin: at, Message: strings.TrimPrefix(err.Error(), from+": ")}}, nil
+	return nil, []manifests.Problem{manifests.ProblemAt("", at, err)}, nil
 }

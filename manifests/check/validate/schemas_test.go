@@ -1,4 +1,4 @@
-package validity_test
+package validate_test
 
 import (
 	"strings"
@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/validity"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -54,7 +54,7 @@ func TestCheck(t *testing.T) {
 			if c.release == "" {
 				c.release = "v" + builtin.Release + ".0"
 			}
-			faults := validity.Check([]manifests.Object{{Unstructured: u, Origin: manifests.Origin{File: "a.yaml", Line: 3}}}, c.release)
+			faults := validate.Schemas([]manifests.Object{{Unstructured: u, Origin: manifests.Origin{File: "a.yaml", Line: 3}}}, c.release)
 			text := ""
 			for _, f := range faults {
 				text += f.Error()
@@ -92,7 +92,7 @@ func TestOwnKinds(t *testing.T) {
 			}
 			objects = append(objects, manifests.Object{Unstructured: u, Origin: manifests.Origin{File: "a.yaml", Line: len(objects) + 1}})
 		}
-		faults := validity.Check(objects, "")
+		faults := validate.Schemas(objects, "")
 		if len(faults) > 1 || (len(faults) == 0) != (says == "") || len(faults) == 1 && !strings.Contains(faults[0].Error(), says) {
 			t.Errorf("%s: %v, want %q", spec, faults, says)
 		}

@@ -1,4 +1,4 @@
-package validity
+package validate
 
 import (
 	"cmp"

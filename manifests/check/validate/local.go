@@ -1,4 +1,4 @@
-package rehearsal
+package validate
 
 import (
 	"context"
@@ -19,9 +19,11 @@ import (
 // because the code of the API server is large.
 const Function = "create"
 
-// Request asks whether the API server of builtin.Release would accept a new object.
+// Request asks whether an API server would accept a new object.
 type Request struct {
 	Of cluster.Resource
+	// Release is the minor version whose feature gates apply, such as 1.34. Empty means builtin.Release.
+	Release string
 	// Body is the object as JSON.
 	Body []byte
 }
@@ -34,7 +36,11 @@ type Answer struct {
 }
 
 // local validates objects without a cluster, in refloat-helper.
-type local struct{ Options }
+type local struct {
+	Options
+	// emulated is as Request.Release.
+	emulated string
+}
 
 // gapOf returns an error of refloat-helper as a gap, unless the rehearsal must be tried again.
 func gapOf(ctx context.Context, err error) (verdict, error) {
@@ -76,7 +82,7 @@ func (l local) checkBuiltin(ctx context.Context, o manifests.Object, release str
 		return verdict{refusal: serverMessage(err, gvk.GroupKind(), l.Confidential)}, true, nil
 	}
 	a, err := l.Memory.validate(body, func() (a Answer, err error) {
-		err = helper.Call(ctx, Function, Request{Of: r, Body: body}, &a)
+		err = helper.Call(ctx, Function, Request{Of: r, Release: l.emulated, Body: body}, &a)
 		return a, err
 	})
 	if err != nil {
@@ -84,6 +90,7 @@ func (l local) checkBuiltin(ctx context.Context, o manifests.Object, release str
 		return v, true, err
 	}
 	if a.Status != nil {
+		v.undecoded = a.Status.Reason == metav1.StatusReasonBadRequest
 		v.refusal = serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, gvk.GroupKind(), l.Confidential)
 	}
 	return v, a.Supported, nil

@@ -1,4 +1,4 @@
-package validity
+package validate
 
 import (
 	"cmp"
@@ -92,8 +92,8 @@ func typeRef(text string) merge.TypeRef {
 	return merge.TypeRef{Inlined: atom}
 }
 
-// checkBuiltin returns what is wrong with an object of a built-in kind, or an empty string if it is valid.
-func checkBuiltin(o manifests.Object, kind *builtin.Kind, release string) string {
+// checkRelease returns what is wrong with an object of a built-in kind, or an empty string if it is valid.
+func checkRelease(o manifests.Object, kind *builtin.Kind, release string) string {
 	gvk := o.GroupVersionKind()
 	in := func(release string) string {
 		_, supported := builtin.Minor(release)

@@ -1,6 +1,6 @@
 //go:build cases
 
-package rehearsal_test
+package validate_test
 
 import (
 	"testing"

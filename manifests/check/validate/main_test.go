@@ -1,6 +1,6 @@
 //go:build e2e
 
-package rehearsal_test
+package validate_test
 
 import (
 	"os"

@@ -1,10 +1,12 @@
-// Package validate validates new objects with the code of the API server. It runs in refloat-helper.
-package validate
+// Package apiserver validates new objects with the code of the API server. It runs in refloat-helper.
+package apiserver
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	_ "time/tzdata" // for the time zones of CronJobs, because the image has no files
 
 	"github.com/go-logr/logr"
@@ -14,8 +16,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
+	"k8s.io/apimachinery/pkg/util/version"
 	"k8s.io/apiserver/pkg/endpoints/request"
 	"k8s.io/apiserver/pkg/registry/rest"
+	"k8s.io/apiserver/pkg/util/feature"
 	"k8s.io/klog/v2"
 	apiregistration "k8s.io/kube-aggregator/pkg/apis/apiregistration/install"
 	"k8s.io/kube-aggregator/pkg/registry/apiservice"
@@ -82,7 +86,8 @@ import (
 	"k8s.io/kubernetes/pkg/registry/storage/storageclass"
 	"k8s.io/kubernetes/pkg/registry/storage/volumeattributesclass"
 
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // strategies contains the code with which the API server of builtin.Release prepares and
@@ -152,22 +157,36 @@ var decoder = func() runtime.Decoder {
 	return codecs.DecoderToVersion(info.StrictSerializer, runtime.InternalGroupVersioner)
 }()
 
+// gates keeps the feature gates, which are global, from changing during a validation.
+var gates sync.Mutex
+
+// emulate sets the feature gates of a release, or of builtin.Release if it is empty, until the result is called.
+func emulate(release string) (done func()) {
+	gates.Lock()
+	wanted, err := version.Parse(cmp.Or(release, builtin.Release))
+	if err == nil && !wanted.EqualTo(feature.DefaultMutableFeatureGate.EmulationVersion()) {
+		_ = feature.DefaultMutableFeatureGate.SetEmulationVersion(wanted) // it fails only for gates that were set by hand
+	}
+	return gates.Unlock
+}
+
 // Create runs the steps of the API server for a new object, up to storing it.
-func Create(ctx context.Context, r rehearsal.Request) (rehearsal.Answer, error) {
+func Create(ctx context.Context, r validate.Request) (validate.Answer, error) {
 	strategy := strategies[schema.GroupKind{Group: r.Of.Group, Kind: r.Of.Kind}]
 	if strategy == nil {
-		return rehearsal.Answer{}, nil
+		return validate.Answer{}, nil
 	}
+	defer emulate(r.Release)()
 	err := create(ctx, r, strategy)
 	var status apierrors.APIStatus
 	if errors.As(err, &status) {
 		s := status.Status()
-		return rehearsal.Answer{Supported: true, Status: &s}, nil
+		return validate.Answer{Supported: true, Status: &s}, nil
 	}
-	return rehearsal.Answer{Supported: true}, err
+	return validate.Answer{Supported: true}, err
 }
 
-func create(ctx context.Context, r rehearsal.Request, strategy rest.RESTCreateStrategy) error {
+func create(ctx context.Context, r validate.Request, strategy rest.RESTCreateStrategy) error {
 	object, _, err := decoder.Decode(r.Body, nil, nil)
 	if err != nil {
 		return apierrors.NewBadRequest(err.Error())

@@ -1,4 +1,4 @@
-package validate
+package apiserver
 
 import (
 	"context"
@@ -26,14 +26,15 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/defect"
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 )
 
 // Definition validates a new CustomResourceDefinition like the API server.
-func Definition(ctx context.Context, r rehearsal.DefinitionRequest) (rehearsal.Answer, error) {
+func Definition(ctx context.Context, r validate.DefinitionRequest) (validate.Answer, error) {
+	defer emulate("")()
 	definition, err := internal(r)
 	if err != nil {
-		return rehearsal.Answer{Supported: true, Status: &apierrors.NewBadRequest(err.Error()).ErrStatus}, nil
+		return validate.Answer{Supported: true, Status: &apierrors.NewBadRequest(err.Error()).ErrStatus}, nil
 	}
 	definition.Status = apiextensions.CustomResourceDefinitionStatus{}
 	for _, v := range definition.Spec.Versions {
@@ -43,24 +44,25 @@ func Definition(ctx context.Context, r rehearsal.DefinitionRequest) (rehearsal.A
 	}
 	if faults := definitionvalidation.ValidateCustomResourceDefinition(ctx, definition); len(faults) > 0 {
 		invalid := apierrors.NewInvalid(apiextensions.Kind("CustomResourceDefinition"), definition.Name, faults)
-		return rehearsal.Answer{Supported: true, Status: &invalid.ErrStatus}, nil
+		return validate.Answer{Supported: true, Status: &invalid.ErrStatus}, nil
 	}
-	return rehearsal.Answer{Supported: true}, nil
+	return validate.Answer{Supported: true}, nil
 }
 
 // Custom validates new custom resources like the API server. It returns one answer for each.
-func Custom(ctx context.Context, r rehearsal.CustomRequest) ([]rehearsal.CustomAnswer, error) {
-	c, answers := readDefinition(r.Definition, r.Version), make([]rehearsal.CustomAnswer, len(r.Objects))
+func Custom(ctx context.Context, r validate.CustomRequest) ([]validate.CustomAnswer, error) {
+	defer emulate("")()
+	c, answers := readDefinition(r.Definition, r.Version), make([]validate.CustomAnswer, len(r.Objects))
 	for i, body := range r.Objects {
 		answers[i] = c.answer(ctx, body)
 	}
 	return answers, nil
 }
 
-func (c *checker) answer(ctx context.Context, body []byte) (a rehearsal.CustomAnswer) {
+func (c *checker) answer(ctx context.Context, body []byte) (a validate.CustomAnswer) {
 	defer func() {
 		if p := recover(); p != nil {
-			a = rehearsal.CustomAnswer{Gap: "internal error in Refloat; please report it: " + defect.Words(p)}
+			a = validate.CustomAnswer{Gap: "internal error in Refloat; please report it: " + defect.Words(p)}
 		}
 	}()
 	object := &unstructured.Unstructured{}
@@ -86,7 +88,7 @@ type checker struct {
 }
 
 // readDefinition returns nil if the definition is invalid. Definition reports that.
-func readDefinition(r rehearsal.DefinitionRequest, name string) *checker {
+func readDefinition(r validate.DefinitionRequest, name string) *checker {
 	definition, err := internal(r)
 	if err != nil {
 		return nil
@@ -131,7 +133,7 @@ func (c *checker) check(ctx context.Context, object *unstructured.Unstructured) 
 }
 
 // internal returns a definition in its internal form, with the defaults of the API.
-func internal(r rehearsal.DefinitionRequest) (*apiextensions.CustomResourceDefinition, error) {
+func internal(r validate.DefinitionRequest) (*apiextensions.CustomResourceDefinition, error) {
 	var sent map[string]any
 	if err := utiljson.Unmarshal(r.Body, &sent); err != nil {
 		return nil, fmt.Errorf("decode the definition: %w", err)

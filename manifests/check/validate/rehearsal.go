@@ -1,13 +1,14 @@
-// Package rehearsal finds objects that the API server of a new cluster would reject, while the
-// present cluster still exists. The API server validates new objects more strictly than
-// updates. An upgraded cluster can therefore contain objects that a new cluster of the same
-// version rejects.
+// Package validate finds objects that the API server of a new cluster would reject. It has no rules of its own:
 //
-// Most objects are sent to the present cluster as a dry run. This requires that both clusters
-// have the same Kubernetes release. Objects of kinds that the manifests define are validated
-// locally, because the present cluster can have another definition. Objects that no cluster can
-// validate are also checked locally, with the code of the API server. That code is in refloat-helper.
-package rehearsal
+//   - Schemas compares fields and types with the schemas of server-side apply. Every rendering calls it.
+//   - Offline runs the code of the API server, which is in refloat-helper. Lint calls it.
+//   - Rehearse is for runs, while the present cluster still exists. It sends most objects to that cluster as a dry run,
+//     if both clusters have the same release. The rest goes to the same code as in Offline, and so do objects of kinds
+//     that the manifests define, because the present cluster can have another definition.
+//
+// The API server validates new objects more strictly than updates. An upgraded cluster can therefore contain objects
+// that a new cluster of the same version rejects.
+package validate
 
 import (
 	"cmp"
@@ -26,7 +27,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
-// Options of Run.
+// Options of Rehearse and Offline.
 type Options struct {
 	// Release is the Kubernetes version of the new cluster, such as v1.36.3. Empty means the
 	// version of the present cluster.
@@ -40,14 +41,6 @@ type Options struct {
 	// Memory contains earlier results. The key is the Digest of the objects. Both are optional.
 	Memory *Memory
 	Digest string
-}
-
-// Refusal is an object that the new API server would reject.
-type Refusal struct {
-	ID     manifests.ID
-	Origin manifests.Origin
-	// Message is the message of the API server, without values of Secrets.
-	Message string
 }
 
 // Gap is a reason why some objects were not rehearsed.
@@ -68,8 +61,8 @@ func (g Gap) String() string {
 
 // Result of a rehearsal.
 type Result struct {
-	// Refusals are in the order of the manifests.
-	Refusals []Refusal
+	// Refusals are in the order of the manifests. Their message is that of the API server, without values of Secrets.
+	Refusals []manifests.Problem
 	// Gaps are sorted by count, largest first.
 	Gaps []Gap
 	// Passing is true if a gap is temporary.
@@ -81,15 +74,17 @@ type verdict struct {
 	refusal, gap string
 	// passing is true if the gap is temporary.
 	passing bool
+	// undecoded is true if the refusal is about an unknown field or a type.
+	undecoded bool
 }
 
 // aloneLimit limits the validation without a cluster. It does not shorten when a cluster was silent
 // for the whole time limit of the caller.
 const aloneLimit = time.Minute
 
-// Run rehearses the creation of all objects. It returns an error only if the context is canceled, or
+// Rehearse tests the creation of all objects. It returns an error only if the context is canceled, or
 // with the refusals found so far if refloat-helper is not available.
-func Run(ctx context.Context, objects []manifests.Object, o Options) (*Result, error) {
+func Rehearse(ctx context.Context, objects []manifests.Object, o Options) (*Result, error) {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
@@ -175,7 +170,7 @@ func summary(objects []manifests.Object, verdicts []verdict) *Result {
 	for i, v := range verdicts {
 		switch {
 		case v.refusal != "":
-			r.Refusals = append(r.Refusals, Refusal{ID: objects[i].ID(), Origin: objects[i].Origin, Message: v.refusal})
+			r.Refusals = append(r.Refusals, manifests.Problem{Object: objects[i].ID(), Origin: objects[i].Origin, Message: v.refusal})
 		case v.gap != "":
 			if gaps[v.gap] == nil {
 				gaps[v.gap] = &Gap{Reason: v.gap, First: objects[i].ID()}

@@ -1,6 +1,6 @@
 //go:build e2e
 
-package rehearsal_test
+package validate_test
 
 import (
 	"context"
@@ -17,14 +17,12 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/casetest"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 )
-
-const canary = "canary-4711"
 
 // parsed reads objects with one object per line.
 func parsed(t *testing.T, lines string) []manifests.Object {
@@ -40,13 +38,13 @@ func parsed(t *testing.T, lines string) []manifests.Object {
 	return all
 }
 
-func run(t *testing.T, objects []manifests.Object, change func(*rehearsal.Options)) *rehearsal.Result {
+func run(t *testing.T, objects []manifests.Object, change func(*validate.Options)) *validate.Result {
 	t.Helper()
-	o := rehearsal.Options{Present: plane.Config, Release: "v" + builtin.Release + ".0"}
+	o := validate.Options{Present: plane.Config, Release: "v" + builtin.Release + ".0"}
 	if change != nil {
 		change(&o)
 	}
-	r, err := rehearsal.Run(t.Context(), objects, o)
+	r, err := validate.Rehearse(t.Context(), objects, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,10 +52,10 @@ func run(t *testing.T, objects []manifests.Object, change func(*rehearsal.Option
 }
 
 // refused returns the messages of the rejected objects by name.
-func refused(r *rehearsal.Result) map[string]string {
+func refused(r *validate.Result) map[string]string {
 	all := map[string]string{}
 	for _, one := range r.Refusals {
-		all[one.ID.Name] = one.Message
+		all[one.Object.Name] = one.Message
 	}
 	return all
 }
@@ -93,7 +91,7 @@ func TestNewObjects(t *testing.T) {
 		lines += "\n" + strings.Replace(c.object, "%", c.name, 1)
 	}
 	objects := parsed(t, lines)
-	check := func(r *rehearsal.Result, others bool) {
+	check := func(r *validate.Result, others bool) {
 		t.Helper()
 		got := refused(r)
 		for _, c := range cases {
@@ -108,23 +106,23 @@ func TestNewObjects(t *testing.T) {
 	if len(r.Gaps) > 0 {
 		t.Errorf("not tested: %v", r.Gaps)
 	}
-	if at := r.Refusals[0].Origin.String(); at != "state.yaml:2" || r.Refusals[0].ID.String() != "NetworkPolicy.networking.k8s.io none/bits-beyond-the-prefix" {
+	if at := r.Refusals[0].Origin.String(); at != "state.yaml:2" || r.Refusals[0].Object.String() != "NetworkPolicy.networking.k8s.io none/bits-beyond-the-prefix" {
 		t.Errorf("the first refusal is at %s", at)
 	}
 	// Without a cluster of the same release, kinds that the manifests define are still checked.
-	r = run(t, objects, func(o *rehearsal.Options) { o.Release = "v1.99.0" })
+	r = run(t, objects, func(o *validate.Options) { o.Release = "v1.99.0" })
 	check(r, false)
 	if len(r.Gaps) != 1 || !strings.Contains(r.Gaps[0].String(), "the new cluster gets Kubernetes v1.99.0") {
 		t.Errorf("not tested: %v", r.Gaps)
 	}
 	// Without a cluster, the validation code of the release returns the same result.
-	r = run(t, objects, func(o *rehearsal.Options) { o.Present = nil })
+	r = run(t, objects, func(o *validate.Options) { o.Present = nil })
 	check(r, true)
 	if len(r.Gaps) > 0 {
 		t.Errorf("not tested without a cluster: %v", r.Gaps)
 	}
 	// An earlier release accepts numbers of any size.
-	r = run(t, objects, func(o *rehearsal.Options) { o.Present, o.Release = nil, "v1.34.3" })
+	r = run(t, objects, func(o *validate.Options) { o.Present, o.Release = nil, "v1.34.3" })
 	if got := refused(r); got["beyond-int32"] != "" || got["stores.example.com"] != "" || got["a-rule-is-broken"] == "" {
 		t.Errorf("Kubernetes 1.34 refuses %v", got)
 	}
@@ -203,8 +201,8 @@ func TestDefinitionOfTheManifestsCounts(t *testing.T) {
 // TestMemory checks that the same manifests are rehearsed once for each version, unless the
 // result may be temporary.
 func TestMemory(t *testing.T) {
-	memory := rehearsal.NewMemory()
-	with := func(o *rehearsal.Options) { o.Memory, o.Digest = memory, "one" }
+	memory := validate.NewMemory()
+	with := func(o *validate.Options) { o.Memory, o.Digest = memory, "one" }
 	bad, good := parsed(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: A}}"), parsed(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}")
 	if r := run(t, bad, with); len(r.Refusals) != 1 {
 		t.Errorf("%+v", r)
@@ -212,7 +210,7 @@ func TestMemory(t *testing.T) {
 	// The changed content shows that no new rehearsal runs, even if the cluster no longer
 	// exists.
 	for _, present := range []bool{true, false} {
-		r := run(t, good, func(o *rehearsal.Options) {
+		r := run(t, good, func(o *validate.Options) {
 			with(o)
 			if !present {
 				o.Present = nil
@@ -226,7 +224,7 @@ func TestMemory(t *testing.T) {
 	if r := run(t, bad, with); len(r.Refusals) > 0 {
 		t.Errorf("an object that may fail is refused: %+v", r)
 	}
-	if r := run(t, good, func(o *rehearsal.Options) { with(o); o.Present, o.Release = nil, "v1.99.0" }); len(r.Gaps) != 1 {
+	if r := run(t, good, func(o *validate.Options) { with(o); o.Present, o.Release = nil, "v1.99.0" }); len(r.Gaps) != 1 {
 		t.Errorf("another release: %+v", r)
 	}
 }
@@ -272,7 +270,7 @@ func TestRulesOfALaterRelease(t *testing.T) {
 		definition, release string
 		refusals            int
 	}{{costly, "v1.36.3", 1}, {costly, "v1.37.3", 0}, {strings.Replace(widgets, "storage: true", "storage: false", 1), "v1.37.3", 1}} {
-		r := run(t, parsed(t, c.definition), func(o *rehearsal.Options) { o.Present, o.Release = nil, c.release })
+		r := run(t, parsed(t, c.definition), func(o *validate.Options) { o.Present, o.Release = nil, c.release })
 		if len(r.Refusals) != c.refusals || len(r.Gaps) != 1-c.refusals {
 			t.Errorf("%s: %+v", c.release, r)
 		}

@@ -1,7 +1,4 @@
-// Package validity finds objects that any API server would reject. It runs before a cluster is
-// deleted, so that the manifests can be applied to the new one. It uses the same schemas as
-// server-side apply, for built-in kinds and for the kinds that the manifests define.
-package validity
+package validate
 
 import (
 	"cmp"
@@ -17,33 +14,33 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
-	"github.com/refloat-dev/refloat/manifests/render"
 )
 
-// Check returns an error with file and line for each object with an unknown field or a value of
+// Schemas returns an error with file and line for each object with an unknown field or a value of
 // the wrong type. Errors never contain values. Optional objects are skipped, because they can
 // fail.
 //
 // release is the Kubernetes version of the cluster, such as v1.36.3, or empty if it is unknown.
 // For built-in kinds, unknown fields are only reported if Refloat supports that release,
 // because the fields differ between releases.
-func Check(objects []manifests.Object, release string) []error {
+func Schemas(objects []manifests.Object, release string) []error {
 	custom := definitionsIn(objects)
 	var faults []error
 	for _, o := range objects {
-		if rehearsal.Exempt(o) {
+		if Exempt(o) {
 			continue
 		}
 		wrong := ""
 		if kind := builtin.Lookup(o.GroupKind()); kind != nil {
-			wrong = cmp.Or(checkBuiltin(o, kind, release), encoded(o))
+			wrong = cmp.Or(checkRelease(o, kind, release), encoded(o))
 		} else {
 			wrong = cmp.Or(metadata(o), custom.check(o))
 		}
 		if wrong != "" {
-			faults = append(faults, render.ErrorAt(o.Origin, nil, "the API server refuses %s: %s", o.ID(), wrong))
+			p := manifests.Problemf("", o.Origin, "the API server refuses %s: %s", o.ID(), wrong)
+			p.Object = o.ID()
+			faults = append(faults, &p)
 		}
 	}
 	return faults
