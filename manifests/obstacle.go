@@ -10,9 +10,10 @@ type Obstacle string
 const (
 	Offline     Obstacle = "not fetched offline"
 	Unsupported Obstacle = "not supported"
+	Interrupted Obstacle = "was not reached before the interrupt"
 	OtherBranch Obstacle = "not checked out"
 	// NoBootstrapSecret follows the name of the missing object.
-	NoBootstrapSecret Obstacle = "add it to spec.bootstrapSecrets of the plan"
+	NoBootstrapSecret Obstacle = "add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file"
 	// RemoteBase follows another way to fix the problem. It is for runs and for the command line.
 	RemoteBase Obstacle = "or use --allow-remote-bases (for runs, set it on refloat management controller)"
 )

@@ -130,6 +130,8 @@ const (
 type HealthCheck struct {
 	// From describes where the rule is defined. It is shown to users.
 	From string `json:"from,omitempty"`
+	// At is that place, if the rule has not been compiled yet.
+	At Origin `json:"-"`
 	// Lua is a script in the format of Argo CD's resource.customizations.
 	Lua string `json:"lua,omitempty"`
 	// Current, InProgress and Failed are CEL expressions in the format of Flux's
@@ -143,6 +145,8 @@ type HealthCheck struct {
 type IgnoredFields struct {
 	// From describes the rule. It is shown with each object that the rule exempts.
 	From string `json:"from"`
+	// At is as in HealthCheck.
+	At Origin `json:"-"`
 	// Pointers are JSON pointers (RFC 6901).
 	Pointers []string `json:"pointers,omitempty"`
 	// JQ contains path expressions in the format of Argo CD's jqPathExpressions.

@@ -65,6 +65,6 @@ func (e *UnreachableError) Error() string {
 	case e.Why == Denied:
 		return fmt.Sprintf("%s %s answered %s", e.Server, e.URL, e.Reason)
 	}
-	return fmt.Sprintf("%s %s cannot be read: %s%s, or use a mirror (spec.dependencyMirrors of the plan, or --mirror)",
+	return fmt.Sprintf("%s %s cannot be read: %s%s, or use a mirror (spec.dependencyMirrors of a RecoveryPlan, or --mirror)",
 		e.Server, e.URL, e.Reason, next)
 }

@@ -57,7 +57,7 @@ func (t *Trial) lintAll(ctx context.Context, targets []target) error {
 			all, err = t.checkApart(ctx, c, unread)
 		}
 		if err != nil {
-			return errors.New(withoutPlan(err.Error()))
+			return err
 		}
 		for _, each := range all {
 			t.add(each, before, began)
@@ -268,7 +268,7 @@ func (t *Trial) warn(warnings []string) {
 	warnings = slices.DeleteFunc(slices.Clone(warnings), func(w string) bool { return t.warned[w] })
 	for i, warning := range warnings {
 		if t.warned[warning] = true; i < shown {
-			t.Say("warning: %s", withoutPlan(warning))
+			t.Say("warning: %s", warning)
 		}
 	}
 	if more := len(warnings) - shown; more > 0 {

@@ -100,7 +100,7 @@ func Linted(paths []string, found, base *lint.Report, gaps ...string) *Cluster {
 		c.Report = found.Since(base)
 		c.Old = len(found.Findings) - len(c.Findings)
 	}
-	c.Findings, c.Ignored = reworded(lint.Condensed(c.Findings)), reworded(c.Ignored)
+	c.Findings, c.Ignored = withFlags(lint.Condensed(c.Findings)), withFlags(c.Ignored)
 	return c
 }
 
@@ -171,7 +171,6 @@ func (c *Cluster) addFailed(o report.Object, kubernetes string, complete bool) b
 			message += ". A placeholder for an encrypted value may be the reason; pass the key with --bootstrap-file"
 		}
 	}
-	message = withoutPlan(message)
 	switch {
 	case certain:
 		c.Verdict = No
@@ -188,7 +187,7 @@ func (c *Cluster) addSkipped(unread []manifests.Problem) {
 	for _, w := range unread {
 		same := func(f lint.Finding) bool { return f.Unchecked() && f.Origin.String() == w.Origin.String() }
 		if !slices.ContainsFunc(c.unread, same) {
-			c.Add(manifests.NotChecked, lint.Warning, w.Origin, "only in the drill: "+withoutPlan(w.Message))
+			c.Add(manifests.NotChecked, lint.Warning, w.Origin, "only in the drill: "+w.Message)
 			n++
 		}
 	}
@@ -200,7 +199,7 @@ func (c *Cluster) addSkipped(unread []manifests.Problem) {
 // Undrilled records why the sandbox gave no answer.
 func (c *Cluster) Undrilled(reason string) {
 	c.Verdict = Unknown
-	c.Add(lint.DrillFailed, lint.Warning, manifests.Origin{File: c.Paths[0]}, withoutPlan(reason))
+	c.Add(lint.DrillFailed, lint.Warning, manifests.Origin{File: c.Paths[0]}, reason)
 }
 
 // refused reports whether a real cluster would refuse the object too. A webhook counts only if it

@@ -268,10 +268,10 @@ func argoRefloat(ctx context.Context, in Input, expected Answer) (Answer, error)
 	out := Answer{Objects: argoGenerated(apps), Failed: map[string]string{}}
 	for _, fault := range result.Faults {
 		// applications.yaml records no errors: neither of a set, nor of an Application whose files are absent.
-		if slices.Contains(expected.Skipped, argoUnrecorded) && (len(expected.Objects) == 0 || errors.Is(fault, fs.ErrNotExist)) {
+		if slices.Contains(expected.Skipped, argoUnrecorded) && (len(expected.Objects) == 0 || errors.Is(fault.Err, fs.ErrNotExist)) {
 			continue
 		}
-		out.Failed[argoUnit.ReplaceAllString(argoUnit.FindString(fault.Error()), "$1$2")] = fault.Error()
+		out.Failed[argoUnit.ReplaceAllString(argoUnit.FindString(fault.Err.Error()), "$1$2")] = fault.Err.Error()
 	}
 	for _, s := range result.Skipped {
 		if id := s.Object; s.Unchecked() {

@@ -170,13 +170,13 @@ var namedUnit = regexp.MustCompile(`(Kustomization|HelmRelease) [\w.-]+/[\w.-]+`
 func fluxFailures(result *gitops.Result, expected Answer) map[string]string {
 	failed := map[string]string{}
 	for _, fault := range result.Faults {
-		unit := namedUnit.FindString(fault.Error())
+		unit := namedUnit.FindString(fault.Err.Error())
 		for _, o := range result.Objects {
-			if strings.Contains(fault.Error(), "refuses "+o.ID().String()+":") {
+			if strings.Contains(fault.Err.Error(), "refuses "+o.ID().String()+":") {
 				unit = fluxUnit(o)
 			}
 		}
-		failed[unit] = fault.Error()
+		failed[unit] = fault.Err.Error()
 	}
 	for _, s := range result.Skipped {
 		if unit := namedUnit.FindString(s.Error()); s.Unchecked() && !slices.Contains(expected.Skipped, unit) {

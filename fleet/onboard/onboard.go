@@ -23,7 +23,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/git"
@@ -260,7 +259,7 @@ func (i *Importer) fetch(ctx context.Context, src v1beta1.GitSource) (*git.Snaps
 
 // withoutKeys empties encrypted Secrets, so that the other checks can run.
 type withoutKeys struct {
-	lint.Closed
+	gitops.Closed
 	draft *Draft
 }
 

@@ -252,7 +252,7 @@ func (t *argoTool) noneHere() []string {
 	}
 	const shown = 5
 	return []string{fmt.Sprintf("no Application deploys to this cluster, only to %s; if one of these is the rebuilt cluster, "+
-		"add it to spec.argoCD.clusters of the plan or use --argocd-cluster", strings.Join(names[:min(shown, len(names))], ", "))}
+		"add it to spec.argoCD.clusters of a RecoveryPlan or use --argocd-cluster", strings.Join(names[:min(shown, len(names))], ", "))}
 }
 
 // expand implements tool.

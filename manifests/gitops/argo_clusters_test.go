@@ -40,7 +40,7 @@ func TestRebuiltClusterCanBeASpoke(t *testing.T) {
 			r := expanded(t, repo, Options{ArgoCD: ArgoOptions{Clusters: c.clusters}}, "s")
 			same(t, "units", plan(r)[1:], c.want...)
 			for _, s := range r.Skipped {
-				if s.Unchecked() || !strings.Contains(s.Error(), "spec.argoCD.clusters of the plan or use --argocd-cluster") {
+				if s.Unchecked() || !strings.Contains(s.Error(), "spec.argoCD.clusters of a RecoveryPlan or use --argocd-cluster") {
 					t.Errorf("skipped %+v", s)
 				}
 			}

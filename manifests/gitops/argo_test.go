@@ -151,9 +151,9 @@ func TestDefinitionsWithoutArgoCDAreNotApplied(t *testing.T) {
 
 	elsewhere := strings.Replace(application("other", "x"), fleet, "https://git.example.com/else/where.git", 1)
 	repo["s/other.yaml"] = elsewhere
-	offline := Options{Options: render.Options{Offline: true}}
-	refused(t, repo, offline, "s", "s/other.yaml:2: Application argocd/other", "is another repository", "its objects would be missing, because the manifests do not install Argo CD")
-	r = expanded(t, repo.with(files{"s/argo.yaml": installArgo()}), offline, "s")
+	withoutNetwork := Options{Options: render.Options{Offline: true}}
+	refused(t, repo, withoutNetwork, "s", "s/other.yaml:2: Application argocd/other", "is another repository", "its objects would be missing, because the manifests do not install Argo CD")
+	r = expanded(t, repo.with(files{"s/argo.yaml": installArgo()}), withoutNetwork, "s")
 	if len(r.Skipped) != 1 || !r.Skipped[0].Unchecked() || !strings.Contains(r.Skipped[0].Error(), "is another repository") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
@@ -164,8 +164,7 @@ func TestDefinitionsWithoutArgoCDAreNotApplied(t *testing.T) {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 	repo["s/other.yaml"] = application("other", "gone")
-	offline := Options{Options: render.Options{Offline: true}}
-	refused(t, repo, offline, "s", "s/other.yaml:2", `directory "gone" does not exist`)
+	refused(t, repo, Options{}, "s", "s/other.yaml:2", `directory "gone" does not exist`)
 }
 
 func TestApplicationSets(t *testing.T) {
@@ -408,5 +407,5 @@ func TestEmptyBlocksDoNotSetTheSourceType(t *testing.T) {
 func TestEmptyApplicationSetGivesTheReason(t *testing.T) {
 	set := argoObject("ApplicationSet", "addons", "", "generators: [{clusters: {selector: {matchLabels: {env: prod}}}}]",
 		"template: {metadata: {name: '{{name}}'}, spec: {project: default, source: {repoURL: "+fleet+", path: x}, destination: {server: '{{server}}'}}}")
-	refused(t, files{"s/set.yaml": set, "x/a.yaml": plainCM("a")}, Options{}, "s", "has no objects to apply", "ApplicationSet", "no cluster Secret is known: add them to spec.bootstrapSecrets of the plan")
+	refused(t, files{"s/set.yaml": set, "x/a.yaml": plainCM("a")}, Options{}, "s", "has no objects to apply", "ApplicationSet", "no cluster Secret is known: add them to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 }

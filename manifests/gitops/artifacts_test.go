@@ -105,7 +105,7 @@ func TestArtifactsAndCredentials(t *testing.T) {
 	direct := "oci://" + server.Host() + "/team/app"
 	state := fromArtifact(direct, "insecure: true", "secretRef: {name: pull}")
 	o := Options{}
-	refused(t, state, o, "s", "Secret flux-system/pull", "add it to spec.bootstrapSecrets of the plan")
+	refused(t, state, o, "s", "Secret flux-system/pull", "add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	o.BootstrapSecrets = []BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "pull", Data: map[string][]byte{
 		".dockerconfigjson": []byte(`{"auths":{"` + server.Host() + `":{"username":"reader","password":"` + canary + `"}}}`)}}}
 	r := expanded(t, state, o, "s")
@@ -130,7 +130,7 @@ func TestArtifactsAndCredentials(t *testing.T) {
 	}
 	// The entry of another host is not used, and the error does not contain it.
 	o.BootstrapSecrets[0].Data[".dockerconfigjson"] = []byte(`{"auths":{"registry.example.com":{"username":"reader","password":"` + canary + `"}}}`)
-	refused(t, state, o, "s", "registry "+direct+" answered 401", "add their Secret to spec.bootstrapSecrets of the plan")
+	refused(t, state, o, "s", "registry "+direct+" answered 401", "add their Secret to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	// Credentials from the repository are not sent to a mirror.
 	o = registryOptions(elsewhere)
 	o.BootstrapSecrets = []BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "pull", Data: map[string][]byte{"username": []byte("reader"), "password": []byte(canary)}}}

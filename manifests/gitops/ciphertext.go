@@ -85,7 +85,7 @@ func unencoded(text string) string {
 func stillEncrypted(o manifests.Object, c ciphertext) error {
 	fix := "check that a bootstrap Secret has its key, or encrypt the file again, because a copied value cannot be decrypted"
 	if c.file {
-		fix = "add the key to spec.bootstrapSecrets of the plan and, for Flux, set spec.decryption"
+		fix = "add the key to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file and, for Flux, set spec.decryption"
 	}
 	return render.ErrorAt(o.Origin, nil,
 		"%s cannot be applied, because %s is still encrypted with SOPS: %s; if a program decrypts it, annotate the object with %s: disabled",

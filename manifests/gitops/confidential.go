@@ -75,11 +75,11 @@ func noteSecrets(into *redact.Texts, lists ...[]manifests.Object) {
 }
 
 // private returns the decrypted values, also without base64, and those of the bootstrap Secrets.
-func private(opened *redact.Texts, bootstrap, objects []manifests.Object) *redact.Texts {
-	all := redact.Union(opened)
-	noteSecrets(all, bootstrap)
-	for _, o := range objects {
-		if o.GetKind() == "Secret" && opened.Within([]any{o.Object["data"], o.Object["stringData"]}) {
+func (d *driver) private() *redact.Texts {
+	all := redact.Union(d.opened)
+	noteSecrets(all, d.given[:len(d.options.BootstrapSecrets)])
+	for _, o := range d.state.List(index.Secret) {
+		if d.opened.Within([]any{o.Object["data"], o.Object["stringData"]}) {
 			all.AddSecret(o.Unstructured)
 		}
 	}
@@ -89,10 +89,9 @@ func private(opened *redact.Texts, bootstrap, objects []manifests.Object) *redac
 // hide removes private values from the messages. Variables can put them into any field that one quotes.
 func (r *Result) hide(private *redact.Texts) {
 	r.Private = private
-	for i := range r.Warnings {
-		r.Warnings[i] = r.Warnings[i].Scrubbed(private.Scrub)
-	}
-	for i := range r.Skipped {
-		r.Skipped[i] = r.Skipped[i].Scrubbed(private.Scrub)
+	for _, problems := range []manifests.Problems{r.Warnings, r.Skipped, r.Faults} {
+		for i, p := range problems {
+			problems[i] = p.Scrubbed(private.Scrub)
+		}
 	}
 }

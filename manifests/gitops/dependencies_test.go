@@ -30,7 +30,7 @@ func TestChartDependenciesAreFetchedWithTheirCredentials(t *testing.T) {
 	r := expanded(t, umbrella(url).with(files{"s/all.yaml": release + declared + strings.ReplaceAll(secret, "%", "flux-system")}), Options{}, "s")
 	object(t, r, "ConfigMap flux-system/own")
 	refused(t, umbrella(url).with(files{"s/all.yaml": release}), Options{}, "s", "HelmRelease flux-system/web")
-	refused(t, umbrella(url).with(files{"s/all.yaml": release + declared}), Options{}, "s", "HelmRelease flux-system/web", "Secret flux-system/charts", "add it to spec.bootstrapSecrets of the plan")
+	refused(t, umbrella(url).with(files{"s/all.yaml": release + declared}), Options{}, "s", "HelmRelease flux-system/web", "Secret flux-system/charts", "add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	elsewhere := strings.ReplaceAll(declared, "namespace: flux-system", "namespace: other") + strings.ReplaceAll(secret, "%", "other")
 	refused(t, umbrella(url).with(files{"s/all.yaml": release + elsewhere}), Options{}, "s", "HelmRelease flux-system/web")
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source/git"
@@ -40,6 +41,8 @@ type driver struct {
 	// stages says how far each definition was expanded in advance.
 	stages map[manifests.ID]stage
 	charts *Charts
+	// opened has the values that were decrypted so far.
+	opened *redact.Texts
 }
 
 func newDriver(snap *git.Snapshot, o Options, charts *Charts) *driver {
@@ -167,6 +170,9 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 	if err := d.bounded(id, a, changed); err != nil {
 		return false, err
 	}
+	if d.options.Progress != nil {
+		d.options.Progress(d.private().Scrub(unitName(id)))
+	}
 	d.charts.takeConditions() // those of the state paths, which are not rendered again
 	a.declared, err = t.expand(ctx, def.object, d.state, waitForOptional && !before.made())
 	a.conditions = d.charts.takeConditions()
@@ -194,6 +200,16 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 	return true, d.take(id, a)
 }
 
+// skipRest skips the definitions that an interrupt has kept from being expanded, or from getting their input.
+func (d *driver) skipRest() {
+	for _, id := range d.definitions() {
+		if a := d.attempt[id]; a == nil || a.waiting != nil {
+			at := d.state.objects[id].object.Origin
+			d.attempt[id] = &attempt{origin: at, skipped: &skippedError{Err: fmt.Errorf("%s: %s %w", at, unitName(id), manifests.Interrupted)}}
+		}
+	}
+}
+
 // lenient lets a partial rendering skip a unit with a remote base. In mode Lint, that is a fault with a place.
 func (d *driver) lenient(err error) error {
 	if d.options.Mode.skips() && d.options.Mode != Lint && errors.Is(err, render.ErrRemote) {
@@ -218,7 +234,7 @@ func (d *driver) replace(id manifests.ID, before, a *attempt) {
 func withMirrors(err error) error {
 	var repository *manifests.UnreachableError
 	if errors.As(err, &repository) && repository.Git() && repository.Why == manifests.NoAnswer {
-		return fmt.Errorf("%w; or use a mirror: spec.dependencyMirrors of the plan, or --mirror", err)
+		return fmt.Errorf("%w; or use a mirror: spec.dependencyMirrors of a RecoveryPlan, or --mirror", err)
 	}
 	return err
 }

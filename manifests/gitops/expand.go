@@ -11,6 +11,7 @@ package gitops
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"slices"
@@ -21,7 +22,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
-	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
@@ -72,6 +72,9 @@ type Options struct {
 	// Screen is for callers that render manifests before their review. Nil fetches every source.
 	Screen *Screen
 
+	// Progress, unless it is nil, is called with the name of each unit before it is rendered.
+	Progress func(unit string)
+
 	// Expand sets these, unless a test has.
 	charts  flux.Charts
 	sources flux.Sources
@@ -89,7 +92,8 @@ const (
 	// Sandbox is like Partial. If no bootstrap Secret has a key, it also replaces the values that are encrypted with SOPS.
 	Sandbox
 	// Lint is like Partial, for callers that check what is written, not what is applied. It keeps encrypted objects, and
-	// definitions whose tool the manifests do not install. Invalid definitions are reported in Result.Faults.
+	// definitions whose tool the manifests do not install. Invalid definitions are reported in Result.Faults. If the
+	// context is canceled, the definitions that are left are skipped.
 	Lint
 )
 
@@ -166,7 +170,7 @@ type Result struct {
 	Warnings []manifests.Problem
 	// Faults are invalid definitions. They are set only in mode Lint; the other
 	// definitions are still expanded.
-	Faults []error
+	Faults manifests.Problems
 	// Unfinished is true if one of the Faults kept a definition from being expanded.
 	Unfinished bool
 	// Detected replaces Options.KnownKinds if DetectOpenShift has changed them. Otherwise it is nil.
@@ -229,6 +233,9 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	if o.Mode == Sandbox {
 		o.Decrypt, o.Decryption = placeholders{}, placeholders{}
 	}
+	if o.Mode == Lint {
+		o.Decrypt, o.Decryption = Closed{}, Closed{}
+	}
 	if o.Decrypt == nil {
 		o.Decrypt = withKeysOf(o.BootstrapSecrets)
 	}
@@ -246,6 +253,7 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	first := o.Options
 	first.GeneratedNames = true // hooks get a name later; other objects without a name are rejected
 	d := newDriver(snap, o, charts)
+	d.opened = opened
 	first.Inflate = d.inflate
 	rendered, err := d.renderReadable(ctx, snap, paths, first, charts)
 	if err != nil {
@@ -254,15 +262,19 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	if err := d.start(rendered, paths); err != nil {
 		return nil, err
 	}
-	if err := d.expandAll(ctx); err != nil {
+	err = d.expandAll(ctx)
+	interrupted := o.Mode == Lint && errors.Is(ctx.Err(), context.Canceled)
+	if interrupted {
+		d.skipRest()
+	} else if err != nil {
 		return nil, err
 	}
-	if sign, found := d.openShiftSign(); found {
+	if sign, found := d.openShiftSign(); found && !interrupted {
 		return expandForOpenShift(ctx, snap, paths, given, sign)
 	}
 	d.warn(charts.resolver.Warnings...)
-	hidden := private(opened, d.given[:len(o.BootstrapSecrets)], d.state.List(index.Secret))
-	if err := d.delegate(ctx); err != nil {
+	hidden := d.private()
+	if err := d.delegate(ctx); err != nil && !interrupted {
 		return nil, hidden.ScrubError(err)
 	}
 	cluster := clusterKinds{d.state, o.KnownKinds, o.Mode == Lint}

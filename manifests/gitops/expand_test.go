@@ -294,7 +294,7 @@ func expandFleet(t *testing.T, dir, issuer, podinfo string) {
 
 func TestBootstrapSecretsAreFoundAndNotApplied(t *testing.T) {
 	repo := files{"s/k.yaml": kustomization("a", "a", "postBuild: {substituteFrom: [{kind: Secret, name: values}]}"), "a/a.yaml": strings.Replace(cm("a"), "{key: value}", "\n  key: ${V}", 1)}
-	refused(t, repo, Options{}, "s", "s/k.yaml:2: Kustomization flux-system/a: spec.postBuild.substituteFrom[0] needs Secret flux-system/values", "add it to spec.bootstrapSecrets of the plan")
+	refused(t, repo, Options{}, "s", "s/k.yaml:2: Kustomization flux-system/a: spec.postBuild.substituteFrom[0] needs Secret flux-system/values", "add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	r := expanded(t, repo, Options{BootstrapSecrets: []BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "values", Data: map[string][]byte{"V": []byte(canary)}}}}, "s")
 	same(t, "objects", listing(r), "ConfigMap x/a < Kustomization flux-system/a")
 	if data := object(t, r, "ConfigMap x/a").Object["data"].(map[string]any); data["key"] != canary {

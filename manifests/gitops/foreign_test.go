@@ -113,7 +113,7 @@ func TestDefinitionsWithoutTheirToolAreFaults(t *testing.T) {
 	repo["s/argo.yaml"] = strings.Replace(repo["s/argo.yaml"], "source: {repoURL: "+fleet+", path: web, targetRevision: main}\n  ", "", 1)
 	refused(t, repo, Options{}, "s", "config management plugin", "the manifests do not install Argo CD")
 	look := Options{Mode: Lint}
-	if r := expanded(t, repo, look, "s"); len(r.Faults) != 1 || ruleOf(r.Faults[0]) != manifests.MissingDefinition || len(r.Skipped) != 0 {
+	if r := expanded(t, repo, look, "s"); len(r.Faults) != 1 || r.Faults[0].Rule != manifests.MissingDefinition || len(r.Skipped) != 0 {
 		t.Errorf("faults %v, skipped %v", r.Faults, r.Skipped)
 	}
 	look.Offline = true
@@ -132,8 +132,7 @@ func TestFaultsOfDefinitionsHaveALocation(t *testing.T) {
 	repo := files{"s/argo.yaml": application("web", "web", "source: {repoURL: "+fleet+", path: nowhere, targetRevision: main}"), "s/a.yaml": cm("a")}
 	repo["s/argo.yaml"] = strings.Replace(repo["s/argo.yaml"], "source: {repoURL: "+fleet+", path: web, targetRevision: main}\n  ", "", 1)
 	r := expanded(t, repo, Options{Mode: Lint}, "s")
-	var fault *manifests.Problem
-	if len(r.Faults) != 1 || !errors.As(r.Faults[0], &fault) || fault.File != "s/argo.yaml" {
+	if len(r.Faults) != 1 || r.Faults[0].File != "s/argo.yaml" {
 		t.Errorf("%v", r.Faults)
 	}
 }

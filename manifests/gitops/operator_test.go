@@ -181,7 +181,7 @@ spec:
 		t.Errorf("the copy is %v", o.Object)
 	}
 	r := expanded(t, files{"s/a.yaml": set, "s/b.yaml": cm("b")}, Options{}, "s")
-	if want := "Secret shop/pull is a copy of Secret flux-system/registry, which is not in the repository: add it to spec.bootstrapSecrets of the plan"; len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), want) {
+	if want := "Secret shop/pull is a copy of Secret flux-system/registry, which is not in the repository: add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file"; len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), want) {
 		t.Errorf("skipped %+v, want %q", r.Skipped, want)
 	}
 	sealed := files{"s/a.yaml": set, "s/b.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: registry, namespace: flux-system}\nstringData: {a: " + canary + "}\nsops: {mac: x}\n"}

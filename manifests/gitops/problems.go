@@ -9,7 +9,7 @@ import (
 type problems struct {
 	lint     bool
 	warnings []manifests.Problem
-	faults   []error
+	faults   manifests.Problems
 }
 
 // warn adds warnings for which lint has no rule.
@@ -22,6 +22,12 @@ func (p *problems) tolerated(faults []error) error {
 	if !p.lint {
 		return render.JoinFirst(faults)
 	}
-	p.faults = append(p.faults, faults...)
+	for _, fault := range faults {
+		found := render.Problems(fault)
+		if found == nil { // it is not about the content of a file
+			found = manifests.Problems{manifests.ProblemAt(manifests.NotChecked, manifests.Origin{}, fault)}
+		}
+		p.faults = append(p.faults, found...)
+	}
 	return nil
 }

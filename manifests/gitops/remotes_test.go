@@ -141,10 +141,10 @@ func TestCredentialsAreOnlySentToTheirServer(t *testing.T) {
 
 	t.Run("refused", func(t *testing.T) {
 		refused(t, state, access(server, map[string]string{"username": "reader", "password": canary + "x"}), "s", url, "check the credentials")
-		refused(t, state, access(server, nil), "s", url, "no credentials were sent: add a Secret with them to spec.bootstrapSecrets of the plan")
+		refused(t, state, access(server, nil), "s", url, "no credentials were sent: add a Secret with them to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 		o := access(server, nil)
 		o.BootstrapSecrets = nil
-		refused(t, state, o, "s", "needs the credentials in Secret flux-system/lib", "add it to spec.bootstrapSecrets of the plan")
+		refused(t, state, o, "s", "needs the credentials in Secret flux-system/lib", "add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 		refused(t, fromLib(strings.Replace(url, "https://", "https://reader:"+canary+"x@", 1), "ref: {branch: main}"), access(server, nil), "s", "check the credentials")
 	})
 	t.Run("another definition without them", func(t *testing.T) {
@@ -346,7 +346,7 @@ func TestApplicationsFromOtherRepositories(t *testing.T) {
 	expanded(t, state("main"), o, "argocd")
 	refused(t, state("gone"), o, "argocd", "argocd/else (argocd/else.yaml:2)", `at "gone" cannot be fetched`, `no branch "gone"`)
 	o.BootstrapSecrets = o.BootstrapSecrets[:1]
-	refused(t, state("main"), o, "argocd", "argocd/else (argocd/else.yaml:2)", "no credentials were sent: add a Secret with them to spec.bootstrapSecrets of the plan")
+	refused(t, state("main"), o, "argocd", "argocd/else (argocd/else.yaml:2)", "no credentials were sent: add a Secret with them to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	o.BootstrapSecrets = []BootstrapSecret{certs, secret("repo-creds", "https://"+host)}
 	refused(t, state("main"), o, "argocd", "no credentials were sent") // another port is another server
 }

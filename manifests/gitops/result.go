@@ -217,8 +217,7 @@ func (d *driver) final(a *attempt) bool {
 	if d.options.Mode != Lint || d.options.Offline || a.waiting != nil {
 		return false
 	}
-	var unfetched *manifests.UnfetchedError
-	return a.skipped == nil || !errors.As(a.skipped, &unfetched)
+	return a.skipped == nil || !errors.As(a.skipped, new(*manifests.UnfetchedError)) && !errors.Is(a.skipped, manifests.Interrupted)
 }
 
 // located returns the fault of a definition. In mode Lint, it adds file and line.
@@ -232,7 +231,7 @@ func (d *driver) located(a *attempt) error {
 // unmade returns the error for a definition whose tool is not on the cluster.
 func (d *driver) unmade(id manifests.ID, at manifests.Origin, reason error) error {
 	err := fmt.Errorf("%w; its objects would be missing, because the manifests do not install %s: add it, or, if the cluster "+
-		"has it, use spec.knownKinds of the plan or --known-kind %s/%s", reason, d.tools.tool(id.GroupKind()).name(), id.Group, id.Kind)
+		"has it, use spec.knownKinds of a RecoveryPlan or --known-kind %s/%s", reason, d.tools.tool(id.GroupKind()).name(), id.Group, id.Kind)
 	if d.options.Mode != Lint {
 		return err
 	}

@@ -1,7 +1,7 @@
 package gitops
 
 import (
-	"regexp"
+	"cmp"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
@@ -15,13 +15,13 @@ import (
 func invalidRules(objects []manifests.Object) []error {
 	var faults []error
 	seen := map[string]bool{}
-	check := func(o manifests.Object, from string, validate func() error) {
+	check := func(o manifests.Object, from string, at manifests.Origin, validate func() error) {
 		if seen[from] {
 			return
 		}
 		seen[from] = true
 		if err := validate(); err != nil {
-			faults = append(faults, ruleError(o, from, err))
+			faults = append(faults, render.ErrorAt(cmp.Or(at, o.Origin), err, "%v; used for %s", err, o.ID()))
 		}
 	}
 	for _, o := range objects {
@@ -29,24 +29,11 @@ func invalidRules(objects []manifests.Object) []error {
 			continue
 		}
 		if h := o.Rules.Health; h != nil {
-			check(o, h.From, func() error { return health.Validate(h) })
+			check(o, h.From, h.At, func() error { return health.Validate(h) })
 		}
 		for _, rule := range o.Rules.Ignore {
-			check(o, rule.From, func() error { return jq.Validate(rule) })
+			check(o, rule.From, rule.At, func() error { return jq.Validate(rule) })
 		}
 	}
 	return faults
-}
-
-// placed matches the location at the end of a rule's description.
-var placed = regexp.MustCompile(`([^\s()]+:\d+)\)?$`)
-
-// ruleError returns an error at the location of the rule. It names the first object that uses the
-// rule.
-func ruleError(o manifests.Object, from string, err error) error {
-	at := o.Origin
-	if m := placed.FindStringSubmatch(from); m != nil {
-		at = manifests.ParseOrigin(m[1])
-	}
-	return render.ErrorAt(at, err, "%v; used for %s", err, o.ID())
 }

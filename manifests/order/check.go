@@ -89,7 +89,7 @@ func (s *set) whyRejected(it *index.Item, o Options) cause {
 		return cause{rule: "namespace-forbidden", after: " is cluster-scoped and cannot have a metadata.namespace. Remove the namespace"}
 	case sc == namespacedScope && it.ID.Namespace == "":
 		return cause{rule: "namespace-required", after: " has no metadata.namespace. " +
-			"Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace"}
+			"Set it in the file or the kustomization, for the path in a RecoveryPlan (spec.state), or with --default-namespace"}
 	case it.ID.Namespace != "" && !s.namespaceExists(it.ID.Namespace, o):
 		return cause{
 			rule: "missing-namespace", before: "namespace " + it.ID.Namespace + " not found in the repository. Add a Namespace. Needed by ",

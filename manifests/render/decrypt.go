@@ -23,7 +23,7 @@ type Decrypter interface {
 
 // ErrEncrypted is wrapped by the error for an encrypted document when Options.Decrypt is not set.
 var ErrEncrypted = errors.New("is encrypted with SOPS, and the key is missing: " +
-	"add the Secret with the age or OpenPGP key to spec.bootstrapSecrets of the plan")
+	"add the Secret with the age or OpenPGP key to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 
 // ErrFullyEncrypted is returned by a Decrypter without keys. The document is then skipped with a warning.
 var ErrFullyEncrypted = errors.New("is completely encrypted, including kind and name: skipped")
@@ -66,7 +66,7 @@ func (r *renderer) open(i *item) error {
 		}
 		for _, key := range sealedValues(i.content) {
 			r.warnings.addf("%s:%d: data[%s] of a Secret is encrypted with SOPS and is not decrypted: add the key to spec.bootstrapSecrets "+
-				"of the plan and, for Flux, set spec.decryption", i.file, i.line, key)
+				"of a RecoveryPlan or to --bootstrap-file and, for Flux, set spec.decryption", i.file, i.line, key)
 		}
 		return nil
 	}

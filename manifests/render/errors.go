@@ -98,3 +98,29 @@ func ErrorAt(at manifests.Origin, cause error, format string, args ...any) *mani
 	problem.Err = cause
 	return &problem
 }
+
+// Problems splits a rendering error into problems. It returns nil if the error is not about the
+// content of files.
+func Problems(err error) manifests.Problems {
+	if all, ok := err.(interface{ Unwrap() []error }); ok {
+		var out manifests.Problems
+		for _, e := range all.Unwrap() {
+			out = append(out, Problems(e)...)
+		}
+		return out
+	}
+	// A definition's problem can wrap one with the exact place in a file.
+	found := cmp.Or(
+		manifests.FindProblem(err, func(p *manifests.Problem) bool { return p.Object == manifests.ID{} }),
+		manifests.FindProblem(err, func(*manifests.Problem) bool { return true }),
+	)
+	if found == nil {
+		return nil
+	}
+	f := *found
+	f.Err = err
+	if errors.Is(err, ErrRemote) || errors.Is(err, ErrProgram) { // the file is valid, and Argo CD or Flux may render it
+		f.Rule = manifests.NotChecked
+	}
+	return manifests.Problems{f}
+}

@@ -169,7 +169,7 @@ func (i item) types() (apiVersion, kind string, err error) {
 	}
 	if strings.HasPrefix(kind, "ENC[") || strings.HasPrefix(apiVersion, "ENC[") {
 		return "", "", i.fault("is encrypted with SOPS, including its kind, and the key is missing: " +
-			"add the Secret with the key to spec.bootstrapSecrets of the plan; " +
+			"add the Secret with the key to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file; " +
 			"in a kustomization, encrypt only data and stringData (encrypted_regex)")
 	}
 	if _, err := schema.ParseGroupVersion(apiVersion); err != nil {

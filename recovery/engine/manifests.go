@@ -239,25 +239,33 @@ func renderDirectories(
 	return out, hex.EncodeToString(sum.Sum(nil)), nil
 }
 
-// expandOptions returns what is known about the cluster before the workloads are applied.
+// expandOptions adds what the engine has fetched for other requests, and the record of the inputs.
 func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *inputs.Set) gitops.Options {
-	own := e.fetchOptions(request)
+	o := e.ExpandOptions(request, kubernetes)
+	o.Sources.Own, o.Inputs = e.fetchOptions(request), read
+	return o
+}
+
+// ExpandOptions returns how the manifests of a request are rendered for a version of Kubernetes. Runs and commands both
+// use it, so that they see the same objects.
+func (o Options) ExpandOptions(request RenderRequest, kubernetes string) gitops.Options {
+	own := fetchOptions(request, o.CacheDir, nil)
 	sources := source.Options{GitCacheDir: own.CacheDir, Own: own, Mirrors: request.Mirrors, Pins: request.Pins, Confirm: request.Confirm}
-	if e.CacheDir != "" {
+	if o.CacheDir != "" {
 		// Namespace names contain no dot, so this path is not a namespace's commit cache.
-		sources.ChartCacheDir = filepath.Join(e.CacheDir, "charts.cache", request.Namespace)
+		sources.ChartCacheDir = filepath.Join(o.CacheDir, "charts.cache", request.Namespace)
 	}
 	var screen *gitops.Screen
 	mode := gitops.Strict
 	switch {
-	case e.Partial:
-		mode, screen = gitops.Sandbox, &gitops.Screen{Trusted: e.Trusted}
+	case o.Partial:
+		mode, screen = gitops.Sandbox, &gitops.Screen{Trusted: o.Trusted}
 	case request.OnlyForLint:
 		mode = gitops.Partial
 	}
 	return gitops.Options{
 		Sources: sources, Frozen: request.Frozen, KubeVersion: kubernetes, Mode: mode, Screen: screen, PathValues: request.PathValues,
-		Options:          render.Options{AllowRemoteBases: e.AllowRemoteBases, Offline: e.Offline, PathNamespaces: request.PathNamespaces, Inputs: read},
+		Options:          render.Options{AllowRemoteBases: o.AllowRemoteBases, Offline: o.Offline, PathNamespaces: request.PathNamespaces},
 		Repository:       source.Repository{URLs: knownAs(request.Source)},
 		BootstrapSecrets: request.BootstrapSecrets,
 		Optional:         request.Optional,
@@ -275,15 +283,10 @@ func knownAs(src v1beta1.GitSource) []string {
 	return urls
 }
 
-func (e *engine) orderOptions(secretNamespaces []string, kinds KnownKinds, units []manifests.Unit, simulated bool) order.Options {
-	existing := map[string]bool{}
-	for _, name := range secretNamespaces {
-		existing[name] = true
-	}
-	return order.Options{
-		Simulated: simulated, Partial: e.Partial, Units: units, ExistingNamespace: func(name string) bool { return existing[name] },
-		KnownKind: order.Kinds(kinds),
-	}
+// OrderOptions returns how the units of a rendering are ordered, on a cluster with some namespaces and kinds.
+func (o Options) OrderOptions(namespaces []string, kinds KnownKinds, units []manifests.Unit) order.Options {
+	exists := func(name string) bool { return slices.Contains(namespaces, name) }
+	return order.Options{Partial: o.Partial, Units: units, ExistingNamespace: exists, KnownKind: order.Kinds(kinds)}
 }
 
 // InputFault makes an error final, unless the same request may succeed later because a repository

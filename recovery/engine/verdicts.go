@@ -50,7 +50,7 @@ func (e *engine) order(state *gitops.Result, request RenderRequest, plan *data.P
 	if known, found := e.orders.Get(key); found && keep {
 		return known, nil
 	}
-	options := e.orderOptions(request.BootstrapSecretNamespaces, request.KnownKinds, state.Units, false)
+	options := e.OrderOptions(request.BootstrapSecretNamespaces, request.KnownKinds, state.Units)
 	options.Release = release
 	graph, err := order.Build(state.Objects, options)
 	if err == nil && plan != nil {

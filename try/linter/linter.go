@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/data"
@@ -88,10 +89,7 @@ func (l Linter) Check(ctx context.Context, snapshot *git.Snapshot, paths []strin
 		objects := manifests.Optional(in.Objects, options.Optional)
 		in.Invalid, err = validate.Offline(ctx, objects, validate.Options{Release: in.Release, Confidential: out.Expanded.Confidential})
 		if err != nil {
-			in.Faults = append(in.Faults, manifests.Problem{
-				Rule: manifests.NotChecked, Message: "the values in the objects were not validated: " + err.Error(),
-				Fix: "Install " + helper.Name + " beside refloat.",
-			})
+			in.Faults = append(in.Faults, unvalidated(ctx, err))
 		}
 	}
 	out.Report, err = lint.Run(in)
@@ -122,7 +120,7 @@ const Unfinished = "errors kept some manifests from being checked"
 func (r *Result) input(ctx context.Context, snapshot *git.Snapshot, paths []string, o gitops.Options) (lint.Input, error) {
 	rendered, err := gitops.Expand(ctx, snapshot, paths, o)
 	if err != nil {
-		faults := lint.FaultsOf(err)
+		faults := render.Problems(err)
 		if len(faults) == 0 {
 			return lint.Input{}, err
 		}
@@ -152,12 +150,7 @@ func (r *Result) input(ctx context.Context, snapshot *git.Snapshot, paths []stri
 	if closed := lint.Encrypted(rendered.Objects); closed != "" {
 		warnings = append(warnings, closed)
 	}
-	for _, fault := range rendered.Faults {
-		found := lint.FaultsOf(fault)
-		if in.Faults = append(in.Faults, found...); len(found) == 0 {
-			in.Faults = append(in.Faults, manifests.Problem{Rule: manifests.NotChecked, Message: fault.Error(), Err: fault})
-		}
-	}
+	in.Faults = append(in.Faults, rendered.Faults...)
 	if rendered.Unfinished && slices.ContainsFunc(in.Faults, func(f manifests.Problem) bool { return f.Rule == "" }) {
 		r.Gaps = append(r.Gaps, Unfinished)
 	}
@@ -187,4 +180,15 @@ func otherClusters(rendered *gitops.Result, o gitops.Options) string {
 // OpaqueSecrets returns the bootstrap Secrets of which only the name is known.
 func OpaqueSecrets(secrets []gitops.BootstrapSecret) []manifests.ID {
 	return gitops.IDs(slices.DeleteFunc(slices.Clone(secrets), func(s gitops.BootstrapSecret) bool { return s.Data != nil }))
+}
+
+// unvalidated returns the problem for an error of validate.Offline.
+func unvalidated(ctx context.Context, err error) manifests.Problem {
+	fix := "Install " + helper.Name + " beside refloat."
+	if ctx.Err() != nil {
+		err, fix = fmt.Errorf("it %w", manifests.Interrupted), ""
+	}
+	p := manifests.ProblemAt(manifests.NotChecked, manifests.Origin{}, fmt.Errorf("the API server's validation is missing: %w", err))
+	p.Fix = fix
+	return p
 }

@@ -86,10 +86,10 @@ type cause struct {
 
 func (f finding) about(items []*item) Finding {
 	r := rule(f.rule)
-	sample := text.AndMore(items[0].ID.String(), len(items))
+	first := items[0].ID.String()
 	out := Finding{Why: cmp.Or(f.why, r.Why), Limit: f.limit, Problem: manifests.Problem{
 		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].ID, Origin: items[0].Origin,
-		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample), Fix: cmp.Or(f.fix, r.Fix), Missing: f.missing,
+		Subject: f.subject, Fix: cmp.Or(f.fix, r.Fix), Missing: f.missing,
 	}}
 	if len(f.by) > 0 {
 		from := "one of the charts or sources that were not rendered"
@@ -97,10 +97,12 @@ func (f finding) about(items []*item) Finding {
 			from = f.by[0].ID.String() + ", which was not rendered"
 		}
 		out.Severity = out.Severity.Lowered()
-		out.Message += "; it may come from " + from
+		f.message += "; it may come from " + from
 		out.Why = "This is a problem only if no chart or source creates it."
 		out.Fix = "None if it comes from there. Otherwise: " + out.Fix
 	}
+	out.Message = strings.ReplaceAll(f.message, "{}", text.AndMore(first, len(items)))
+	out.aboutOne = strings.ReplaceAll(f.message, "{}", first)
 	for _, it := range items[1:] {
 		out.Also = append(out.Also, it.ID)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/git"
@@ -71,13 +72,13 @@ func renderedPath(t *testing.T, dir, path string) (in lint.Input) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	result, err := render.Render(context.Background(), snapshot, []string{path}, render.Options{Decrypt: lint.Closed{}})
+	result, err := render.Render(context.Background(), snapshot, []string{path}, render.Options{Decrypt: gitops.Closed{}})
 	if err == nil {
 		in.Objects = result.Objects
 		for i, o := range in.Objects { // as an expansion does for the objects of a state path
 			in.Objects[i].Rules, _ = argocd.RulesOf(o)
 		}
-	} else if in.Faults = lint.FaultsOf(err); len(in.Faults) == 0 {
+	} else if in.Faults = render.Problems(err); len(in.Faults) == 0 {
 		t.Fatal(err)
 	}
 	return in

@@ -3,7 +3,6 @@ package lint
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -39,6 +38,8 @@ type Finding struct {
 	// moves to another file.
 	Fingerprint string `json:"fingerprint"`
 
+	// aboutOne is the message without the number of the other objects; empty if it has no object.
+	aboutOne string
 	// chart is true if the finding is about a skipped chart that no object names.
 	chart bool
 }
@@ -142,9 +143,6 @@ func (f Finding) cause() string {
 	return strings.Join([]string{f.Rule, string(f.Severity), cause}, "\x00")
 }
 
-// others matches what sample adds to the first object.
-var others = regexp.MustCompile(` and \d+ more objects?`)
-
 // Condensed returns one finding for each cause, such as an object that several others miss. The first of each stays,
 // and lists the objects of the others.
 func Condensed(findings []Finding) (out []Finding) {
@@ -157,7 +155,7 @@ func Condensed(findings []Finding) (out []Finding) {
 			out = append(out, f)
 			continue
 		}
-		out[i].Message = others.ReplaceAllString(out[i].Message, "") // Also has the number now
+		out[i].Message = cmp.Or(out[i].aboutOne, out[i].Message) // Also has the number now
 		if f.Object == (manifests.ID{}) {
 			out[i].Repeats = max(out[i].Repeats, f.Repeats) + 1
 		}

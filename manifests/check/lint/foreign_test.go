@@ -94,7 +94,7 @@ func (r repository) planned(t *testing.T) {
 func (r repository) linted(t *testing.T) {
 	t.Helper()
 	o := r.options()
-	o.Decrypt, o.Decryption, o.Mode = lint.Closed{}, noKeys{}, gitops.Lint
+	o.Mode = gitops.Lint
 	result, err := gitops.Expand(t.Context(), r.snapshot, r.want["path"], o)
 	if err != nil {
 		t.Fatalf("cannot be linted: %v", err)
@@ -119,11 +119,4 @@ func (r repository) linted(t *testing.T) {
 		t.Log(f.Message)
 	}
 	same(t, found, r.want["finding"]...)
-}
-
-// noKeys does not decrypt anything for Flux objects.
-type noKeys struct{}
-
-func (noKeys) Decrypter(string, map[string][]byte) (render.Decrypter, error) {
-	return lint.Closed{}, nil
 }

@@ -108,7 +108,7 @@ func undefined(c *checker, it *item) (finding, bool) {
 	if openshift.Own(it.ID.GroupKind()) {
 		return finding{rule: "missing-definition", by: c.definedBy(it.ID.Group), message: "the kind of {} exists only on OpenShift",
 			fix: "If the cluster runs OpenShift, add " + openshift.ClusterVersion.Group +
-				"/ClusterVersion (cluster-scoped) to spec.knownKinds of the plan."}, true
+				"/ClusterVersion (cluster-scoped) to spec.knownKinds of a RecoveryPlan."}, true
 	}
 	// If a chart probably has the CRD, one finding for the kind is enough.
 	by := c.definedBy(it.ID.Group)

@@ -158,7 +158,7 @@ func missingReferences(c *checker) {
 			f.message += "; " + caveat
 		}
 		if r.to.Kind == "Secret" {
-			f.fix = fmt.Sprintf("Add %s/%s to spec.bootstrapSecrets of the plan, "+
+			f.fix = fmt.Sprintf("Add %s/%s to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file, "+
 				"or add a SealedSecret, ExternalSecret or Certificate that creates it.", r.to.Namespace, r.to.Name)
 		}
 		c.report(r.from, f)

@@ -39,7 +39,7 @@ func decryption(c *checker) {
 		case !named:
 			c.report(it, finding{
 				rule:    "sops-key",
-				message: fmt.Sprintf("%s is encrypted with SOPS, and its key is not in spec.bootstrapSecrets of the plan", it.ID),
+				message: fmt.Sprintf("%s is encrypted with SOPS, and its key is not among the bootstrap Secrets", it.ID),
 			})
 		}
 	}

@@ -48,6 +48,8 @@ func sharedCause(obstacle manifests.Obstacle) string {
 		return "offline"
 	case manifests.RemoteBase:
 		return "remote base"
+	case manifests.Interrupted:
+		return "interrupt"
 	}
 	return ""
 }
@@ -82,6 +84,8 @@ func uncheckedFix(obstacle manifests.Obstacle) string {
 		return "Run without --offline (and, for refloat try, without REFLOAT_OFFLINE)."
 	case manifests.RemoteBase:
 		return "Add --allow-remote-bases."
+	case manifests.Interrupted:
+		return "Run the command again."
 	case manifests.Unsupported:
 		return "Refloat cannot render it. Check it with another tool."
 	case manifests.OtherBranch:

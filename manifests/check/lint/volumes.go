@@ -49,7 +49,7 @@ func volumeOf(c *checker, it *item, claim map[string]any, name string) {
 		nested.Field(claim, "spec", "dataSourceRef") == nil:
 		c.report(it, finding{rule: kinds.KeptButNotFound, severity: Note, subject: name,
 			message: "{} gets an empty volume in each new cluster, and StorageClass " + class.ID.Name + " keeps the old ones",
-			fix:     "Set spec.data in the plan, or commit the PersistentVolume and name it in the claim."})
+			fix:     "Set spec.data in a RecoveryPlan, or commit the PersistentVolume and name it in the claim."})
 	}
 }
 

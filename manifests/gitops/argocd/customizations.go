@@ -21,6 +21,7 @@ type healthRule struct {
 	match func(string) bool
 	lua   string
 	from  string
+	at    manifests.Origin
 }
 
 func (r healthRule) matches(gk schema.GroupKind) bool {
@@ -92,7 +93,7 @@ func (r *settingsReader) healthOf(o manifests.Object, kind, key, lua string) {
 		r.warn(o, "%s is ignored: %v", key, err)
 		return
 	}
-	rule := healthRule{key: kind, match: match, lua: lua, from: key + " of " + where(o)}
+	rule := healthRule{key: kind, match: match, lua: lua, from: key + " of " + where(o), at: o.Origin}
 	r.settings.health = append(r.settings.health, rule)
 	if rule.matches(index.Application) {
 		r.settings.ApplicationHealth = true
@@ -125,7 +126,7 @@ func (r *settingsReader) ignoreOf(o manifests.Object, kind, key, text string) {
 	if d.Group, d.Kind = group, name; !ok {
 		d.Group, d.Kind = "", kind
 	}
-	rule, err := newIgnoreRule(d, key+" of "+where(o))
+	rule, err := newIgnoreRule(d, key+" of "+where(o), o.Origin)
 	if err != nil {
 		r.warn(o, "%s is ignored: %v", key, err)
 		return

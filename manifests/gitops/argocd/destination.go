@@ -20,7 +20,7 @@ func (x *expansion) checkDestination() error {
 		return errors.New("spec.destination has neither a server nor a name")
 	case !x.isThisCluster(d):
 		return &leftOut{onPurpose: true, elsewhere: d.describe(), err: fmt.Errorf("deploys to another cluster, %s; "+
-			"if this is the rebuilt cluster, add it to spec.argoCD.clusters of the plan or use --argocd-cluster", d.describe())}
+			"if this is the rebuilt cluster, add it to spec.argoCD.clusters of a RecoveryPlan or use --argocd-cluster", d.describe())}
 	}
 	return nil
 }

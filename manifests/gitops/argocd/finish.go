@@ -131,7 +131,7 @@ func (x *expansion) track(o manifests.Object) {
 func (x *expansion) differences() ([]ignoreRule, error) {
 	var all []ignoreRule
 	for i, d := range x.app.Spec.IgnoreDifferences {
-		rule, err := newIgnoreRule(d, fmt.Sprintf("spec.ignoreDifferences[%d] of %s (%s)", i, x.unit, x.object.Origin))
+		rule, err := newIgnoreRule(d, fmt.Sprintf("spec.ignoreDifferences[%d] of %s (%s)", i, x.unit, x.object.Origin), x.object.Origin)
 		if err != nil {
 			return nil, fmt.Errorf("spec.ignoreDifferences[%d]: %w", i, err)
 		}
@@ -147,9 +147,9 @@ type ignoreRule struct {
 	fields          manifests.IgnoredFields
 }
 
-func newIgnoreRule(d differenceOf, from string) (ignoreRule, error) {
+func newIgnoreRule(d differenceOf, from string, at manifests.Origin) (ignoreRule, error) {
 	r := ignoreRule{name: d.Name, namespace: d.Namespace, fields: manifests.IgnoredFields{
-		From: from, Pointers: d.JSONPointers, JQ: d.JQPathExpressions, Managers: d.ManagedFieldsManagers,
+		From: from, At: at, Pointers: d.JSONPointers, JQ: d.JQPathExpressions, Managers: d.ManagedFieldsManagers,
 	}}
 	var err error
 	if r.group, err = compileGlob(d.Group, globOptions{braces: true}); err != nil {

@@ -34,7 +34,7 @@ func (x *expansion) warnOfManualSync() {
 	switch {
 	case x.leftToUser:
 		x.warn("is not synced automatically, so Refloat leaves out its Jobs and hooks; "+
-			"to run them on each new cluster, add %s to spec.argoCD.sync of the plan", x.app.Metadata.Name)
+			"to run them on each new cluster, add %s to spec.argoCD.sync of a RecoveryPlan", x.app.Metadata.Name)
 	case x.manual():
 		x.warn("is not synced automatically: Refloat applies it now, but later changes need a manual sync")
 	}

@@ -46,7 +46,7 @@ func (x *expansion) checkProject() {
 	fromGit := slices.ContainsFunc(sources, func(s source) bool { return s.Chart == "" })
 	if needsSignatures && fromGit {
 		x.warn("AppProject %s requires commits that are signed with its signatureKeys or the keys in its sourceIntegrity; "+
-			"Refloat only checks the signatures in spec.source.verify of the plan", name)
+			"Refloat only checks the signatures in spec.source.verify of a RecoveryPlan", name)
 	}
 	x.hasWindow = slices.ContainsFunc(p.Spec.SyncWindows, func(w syncWindow) bool { return w.appliesTo(x.app) })
 }

@@ -90,7 +90,7 @@ func (s *Settings) project(name string) *project {
 func (s *Settings) Health(gk schema.GroupKind) *manifests.HealthCheck {
 	for _, r := range s.health {
 		if r.matches(gk) {
-			return &manifests.HealthCheck{From: r.from, Lua: r.lua}
+			return &manifests.HealthCheck{From: r.from, At: r.at, Lua: r.lua}
 		}
 	}
 	return nil

@@ -122,7 +122,7 @@ func (e *Expander) decrypter(r *reader, d *decryption) (render.Decrypter, error)
 		}
 		if keys == nil {
 			return switchable{locked(fmt.Sprintf("its keys are in Secret %s/%s, which is not in the repository: "+
-				"add it to spec.bootstrapSecrets of the plan",
+				"add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file",
 				r.def.GetNamespace(), d.SecretRef.Name))}, nil
 		}
 	}

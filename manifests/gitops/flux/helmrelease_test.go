@@ -183,7 +183,7 @@ func TestFaultsOfAHelmRelease(t *testing.T) {
 	e.Charts = &charts{}
 	fails(t, e, hr("values: {}"), "s/k.yaml:1: HelmRelease flux-system/app: spec has neither chart nor chartRef")
 	fails(t, e, hr(chartTemplate), "spec.chart.spec.sourceRef names HelmRepository.source.toolkit.fluxcd.io flux-system/r, which is not in the repository")
-	fails(t, e, hr(chartTemplate)+strings.Replace(repository, "spec: {", "spec: {secretRef: {name: login}, ", 1), "Secret flux-system/login", "add it to spec.bootstrapSecrets of the plan")
+	fails(t, e, hr(chartTemplate)+strings.Replace(repository, "spec: {", "spec: {secretRef: {name: login}, ", 1), "Secret flux-system/login", "add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	fails(t, e, hr("chart: {spec: {chart: x, sourceRef: {kind: Bucket, name: b}}}"), "only Flux reads buckets")
 	fails(t, e, hr(chartTemplate, "values: [1]")+repository, "spec cannot be read")
 	e.Charts = nil

@@ -171,7 +171,7 @@ func TestPostBuild(t *testing.T) {
 	fails(t, expander(repo), ks("path: app", "postBuild: {substitute: {'a-b': x}}"), `the variable name "a-b" is not valid`)
 	fails(t, expander(repo), ks("path: app", "postBuild: {substituteFrom: [{kind: Pod, name: x}]}"), "has kind \"Pod\"; use ConfigMap or Secret")
 	err := fails(t, expander(repo), ks("path: app", "postBuild: {substituteFrom: [{kind: Secret, name: none}]}")+configs,
-		"spec.postBuild.substituteFrom[0] needs Secret flux-system/none", "add it to spec.bootstrapSecrets of the plan")
+		"spec.postBuild.substituteFrom[0] needs Secret flux-system/none", "add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	if missing := (*NotYetError)(nil); !errors.As(err, &missing) || missing.LeftToTool {
 		t.Errorf("error %#v", err)
 	}
@@ -208,7 +208,7 @@ func TestDecryption(t *testing.T) {
 	if x := expands(t, e, definition+secret); x.Objects[0].Object["sops"] != nil {
 		t.Errorf("not decrypted: %v", x.Objects[0].Object)
 	}
-	fails(t, e, definition, "app/s.yaml:1: is encrypted and cannot be decrypted: its keys are in Secret flux-system/keys, which is not in the repository: add it to spec.bootstrapSecrets of the plan")
+	fails(t, e, definition, "app/s.yaml:1: is encrypted and cannot be decrypted: its keys are in Secret flux-system/keys, which is not in the repository: add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	fails(t, e, definition+strings.Replace(secret, "age.agekey", "other", 1), "spec.decryption cannot be used: holds no key")
 	fails(t, e, ks("path: app"), "is encrypted with SOPS")
 	e.Decryption = nil

@@ -90,7 +90,7 @@ func TestAnotherRepositoryIsFetched(t *testing.T) {
 		t.Errorf("asked for %s", asked.URL)
 	}
 	e.trees = nil
-	fails(t, e, definition, "needs the credentials in Secret flux-system/token", "add it to spec.bootstrapSecrets of the plan")
+	fails(t, e, definition, "needs the credentials in Secret flux-system/token", "add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 }
 
 func TestFilesThatASourceExcludes(t *testing.T) {
@@ -118,7 +118,7 @@ func TestFilesThatASourceExcludes(t *testing.T) {
 func TestSignaturesOfThisRepositoryAreSetInThePlan(t *testing.T) {
 	text := from("flux-system") + gitRepository("flux-system", "url: https://git.example.com/acme/fleet", "verify: {mode: HEAD, secretRef: {name: keys}}")
 	e := expander(files{"app/a.yaml": fmt.Sprintf(resource, "a")})
-	const message = "requires signatures of this repository (spec.verify), but Refloat did not check any: set spec.source.verify of the plan"
+	const message = "requires signatures of this repository (spec.verify), but Refloat did not check any: set spec.source.verify of a RecoveryPlan"
 	if x := expands(t, e, text); !strings.Contains(strings.Join(manifests.Lines(x.Warnings), " "), message) {
 		t.Errorf("warnings %q", x.Warnings)
 	}

@@ -18,7 +18,7 @@ kinds:
               w.?endpointURL == r.?endpointURL &&
                 (w.destinationPath in [r.destinationPath, r.destinationPath + '/'] || w.destinationPath + '/' == r.destinationPath)))))
         message: recovers from the archive that it writes to, which CloudNativePG refuses because it is not empty
-        fix: Set spec.data in the plan, or archive under a new serverName for each new cluster.
+        fix: Set spec.data in a RecoveryPlan, or archive under a new serverName for each new cluster.
         unlessRestored: true
 ---
 object:

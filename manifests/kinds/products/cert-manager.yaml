@@ -114,7 +114,7 @@ kinds:
             (has(spec.issuerRef) ? (spec.issuerRef.?kind.orValue('Issuer') == i.kind ? spec.issuerRef.name : '') :
               annotations[?i.kind == 'Issuer' ? 'cert-manager.io/issuer' : 'cert-manager.io/cluster-issuer'].orValue('')))
         message: gets a new certificate from Let's Encrypt in each new cluster, which allows 5 for the same names and then one every 34 hours
-        fix: Add the Secret that it writes (secretName) to spec.keptSecrets of the plan, or use the staging server.
+        fix: Add the Secret that it writes (secretName) to spec.keptSecrets of a RecoveryPlan, or use the staging server.
         unlessKept: true
   - match: [Bundle.trust.cert-manager.io, Certificate.cert-manager.io]
     harmless: true
@@ -128,7 +128,7 @@ kinds:
           spec.?isCA.orValue(false) && related.exists(i, i.metadata.name == spec.issuerRef.name && has(i.spec.selfSigned)) &&
           related.exists(i, i.kind == 'ClusterIssuer' && i.?spec.ca.secretName.orValue('') == spec.secretName)
         message: is a self-signed root CA that gets another key in each new cluster
-        fix: If anything outside trusts it, add its Secret to spec.keptSecrets of the plan.
+        fix: If anything outside trusts it, add its Secret to spec.keptSecrets of a RecoveryPlan.
         unlessKept: true
 ---
 image: quay.io/jetstack/cert-manager-controller

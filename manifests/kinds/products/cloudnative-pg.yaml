@@ -157,7 +157,7 @@ kinds:
           (spec.?backup.barmanObjectStore.hasValue() ||
            spec.?plugins.orValue([]).exists(p, p.?enabled.orValue(true) && p.?parameters.barmanObjectName.hasValue()))
         message: has an archive but does not recover from it, so it comes back empty and cannot archive again
-        fix: Set spec.data in the plan. Or set spec.bootstrap.recovery to the present archive, and archive under a new serverName.
+        fix: Set spec.data in a RecoveryPlan. Or set spec.bootstrap.recovery to the present archive, and archive under a new serverName.
         unlessRestored: true
       - when: >-
           annotations[?'cnpg.io/skipEmptyWalArchiveCheck'].orValue('') != 'enabled' &&
@@ -168,7 +168,7 @@ kinds:
             [spec.backup.barmanObjectStore].exists(w, e.barmanObjectStore.?serverName.orValue(e.name) == w.?serverName.orValue(metadata.name) &&
               [e.barmanObjectStore.destinationPath].exists(r, w.destinationPath in [r, r + '/'] || w.destinationPath + '/' == r))))
         message: recovers from the archive that it writes to, which CloudNativePG refuses because it is not empty
-        fix: &newName Set spec.data in the plan, or archive under a new serverName for each new cluster.
+        fix: &newName Set spec.data in a RecoveryPlan, or archive under a new serverName for each new cluster.
         unlessRestored: true
       - rule: kept-but-not-found
         when: >-

@@ -7,7 +7,7 @@ kinds:
         note: true
         when: "'secret-generator.v1.mittwald.de/autogenerate' in annotations || 'secret-generator.v1.mittwald.de/type' in annotations"
         message: &message generates another value in each new cluster
-        fix: &fix If anything outside depends on it, add its Secret to spec.keptSecrets of the plan.
+        fix: &fix If anything outside depends on it, add its Secret to spec.keptSecrets of a RecoveryPlan.
         unlessKept: true
   - match: ["*.secretgenerator.mittwald.de"]
     harmless: true

@@ -16,7 +16,7 @@ kinds:
         note: true
         when: "true"
         message: generates another value in each new cluster
-        fix: If anything outside depends on it, add its Secret to spec.keptSecrets of the plan.
+        fix: If anything outside depends on it, add its Secret to spec.keptSecrets of a RecoveryPlan.
         unlessKept: true
 ---
 object: {apiVersion: secretgen.k14s.io/v1alpha1, kind: Password}

@@ -23,7 +23,7 @@ kinds:
           !has(spec.cloud) && !spec.?backendConfig.disable.orValue(false) &&
           spec.?backendConfig.customConfiguration.orValue('').matches('^\\s*$|backend\\s+"?kubernetes')
         message: keeps its Terraform state in a Secret of the cluster, so the next cluster creates all resources again
-        fix: Set spec.backendConfig.customConfiguration to a backend outside of the cluster, or add that Secret to spec.keptSecrets of the plan.
+        fix: Set spec.backendConfig.customConfiguration to a backend outside of the cluster, or add that Secret to spec.keptSecrets of a RecoveryPlan.
         unlessKept: true
         keptAs:
           - kind: Secret

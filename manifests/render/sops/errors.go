@@ -28,7 +28,7 @@ func (e *MissingKeyError) Error() string {
 	b.WriteString("is encrypted with SOPS, and the key is missing")
 	switch {
 	case len(e.Needs) > 0:
-		b.WriteString(" (" + e.Wanted() + "): add the Secret with it to spec.bootstrapSecrets of the plan")
+		b.WriteString(" (" + e.Wanted() + "): add the Secret with it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	case len(e.Unsupported) > 0:
 		subject := "it is"
 		if e.Groups > 1 {
@@ -36,7 +36,7 @@ func (e *MissingKeyError) Error() string {
 		}
 		b.WriteString(": " + subject + " encrypted only for " + List(e.Unsupported) +
 			", which is not supported: " +
-			"add an age or OpenPGP recipient (sops updatekeys), and the Secret with its key to spec.bootstrapSecrets of the plan")
+			"add an age or OpenPGP recipient (sops updatekeys), and the Secret with its key to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	}
 	if len(e.Notes) > 0 {
 		b.WriteString(" (" + List(e.Notes) + ")")

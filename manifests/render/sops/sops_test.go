@@ -137,7 +137,7 @@ func TestNoKey(t *testing.T) {
 	for name, k := range map[string]*sops.Keys{"none": nil, "zero": {}, "another": other.keys(t)} {
 		err := open(k, both)
 		if !errors.As(err, &missing) || !strings.Contains(err.Error(), a.name) || !strings.Contains(err.Error(), p.name) ||
-			!strings.Contains(err.Error(), "add the Secret with it to spec.bootstrapSecrets of the plan") {
+			!strings.Contains(err.Error(), "add the Secret with it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -92,14 +92,14 @@ var (
 	parametersOfURL = regexp.MustCompile(`(://(?:[^\s"\\?]|\\.)*\?)(?:[^\s"\\]|\\.)+`)
 )
 
-// RewordedError is an error with another text.
-type RewordedError struct {
+// rewordedError is an error with another text.
+type rewordedError struct {
 	Text string
 	Err  error
 }
 
-func (e *RewordedError) Error() string { return e.Text }
-func (e *RewordedError) Unwrap() error { return e.Err }
+func (e *rewordedError) Error() string { return e.Text }
+func (e *rewordedError) Unwrap() error { return e.Err }
 
 // WithoutSecrets removes secrets from errors of an API server, which repeat the refused values.
 func WithoutSecrets(err error) error {
@@ -108,5 +108,5 @@ func WithoutSecrets(err error) error {
 		return err
 	}
 	text := userOfURL.ReplaceAllString(err.Error(), "://***@")
-	return &RewordedError{parametersOfURL.ReplaceAllString(text, "${1}***"), err}
+	return &rewordedError{parametersOfURL.ReplaceAllString(text, "${1}***"), err}
 }

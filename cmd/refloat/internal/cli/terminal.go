@@ -53,6 +53,13 @@ func (env Env) Smart() bool {
 		env.Getenv("TERM") != "dumb" && env.Getenv("NO_COLOR") == "" && env.Getenv("CI") == ""
 }
 
+// Progress replaces the last line of a terminal, and writes nothing elsewhere. Erase it with "" before the next message.
+func (env Env) Progress(line string) {
+	if env.Smart() {
+		Paint(env.Err, line)
+	}
+}
+
 // Paint replaces the current line of a terminal.
 func Paint(w io.Writer, line string) {
 	if f, ok := w.(*os.File); ok {

@@ -83,7 +83,7 @@ func checkImages(ctx context.Context, env cli.Env, rendered *preview, query imag
 		in.Secrets[id] = bootstrap[i].Data
 	}
 	for _, fault := range rendered.Faults {
-		env.Say("skipped: %v", rendered.Private.ScrubError(fault))
+		env.Say("skipped: %s", fault.Error())
 	}
 	unread := slices.DeleteFunc(slices.Clone(rendered.Skipped), func(p manifests.Problem) bool { return !p.Unchecked() })
 	found := images.NewRegistries(time.Now).Check(ctx, in, query)

@@ -112,12 +112,11 @@ func (o *lintOptions) check(ctx context.Context, env cli.Env) (*git.Snapshot, li
 	if err != nil {
 		return nil, linter.Result{}, err
 	}
-	options, err := o.expandOptions()
+	options, err := o.expandOptions(env)
 	if err != nil {
 		return nil, linter.Result{}, err
 	}
 	options.DetectOpenShift = o.plan == nil
-	o.state.forPaths(&options, paths)
 	config, err := repoconfig.Read(snapshot.FS)
 	if err != nil {
 		return nil, linter.Result{}, cli.BadInput(err)
@@ -126,6 +125,7 @@ func (o *lintOptions) check(ctx context.Context, env cli.Env) (*git.Snapshot, li
 	var notes []string
 	l.Cluster, l.ClusterFaults, notes = lintCluster(ctx, snapshot, o.plan, options)
 	checked, err := l.Check(ctx, snapshot, paths, options)
+	env.Progress("")
 	if err != nil {
 		return nil, checked, cli.BadInput(err)
 	}
@@ -162,18 +162,18 @@ func (o *lintOptions) secretIDs() (secrets []manifests.ID) {
 
 // expandOptions includes everything and decrypts nothing. Sources that cannot be expanded are
 // skipped and reported.
-func (o *lintOptions) expandOptions() (gitops.Options, error) {
-	// Lint cannot read a Secret, so it uses neither the access of the plan nor a mirror that needs one.
-	o.state.own = git.Options{URL: o.git}
-	needsSecret := func(m v1beta1.Mirror) bool { return m.SecretRef != nil }
-	options, err := o.options(slices.DeleteFunc(slices.Clone(o.spec.DependencyMirrors), needsSecret))
+func (o *lintOptions) expandOptions(env cli.Env) (gitops.Options, error) {
+	spec := o.spec.DeepCopy() // lint cannot read a Secret, so it uses no mirror that needs one
+	spec.DependencyMirrors = slices.DeleteFunc(spec.DependencyMirrors, func(m v1beta1.Mirror) bool { return m.SecretRef != nil })
+	options, err := o.state.options(*spec)
+	options.Progress = showUnit(env)
 	options.Screen = &gitops.Screen{}
 	return withoutKeys(options, append(o.secretIDs(), o.plannedSecrets()...)), err
 }
 
 // withoutKeys leaves encrypted objects closed, and adds bootstrap Secrets of which only the name is known.
 func withoutKeys(o gitops.Options, secrets []manifests.ID) gitops.Options {
-	o.Mode, o.Decrypt, o.Decryption = gitops.Lint, lint.Closed{}, lint.Closed{}
+	o.Mode = gitops.Lint
 	o.BootstrapSecrets = gitops.WithSecrets(o.BootstrapSecrets, secrets...)
 	return o
 }

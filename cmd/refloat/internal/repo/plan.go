@@ -10,12 +10,10 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
@@ -32,16 +30,15 @@ import (
 
 // repositoryFlags say what lint, plan and render read.
 type repositoryFlags struct {
-	git    string
-	ref    string
-	paths  []string
-	remote bool
-	file   string
-	state  stateFlags
+	git   string
+	ref   string
+	paths []string
+	file  string
+	state stateFlags
 
 	// plan is nil with --git.
 	plan *v1beta1.RecoveryPlan
-	// spec is that of the plan; empty with --git.
+	// spec is that of the plan, or what --git and --path stand for.
 	spec v1beta1.RecoveryPlanSpec
 }
 
@@ -49,7 +46,7 @@ func (o *repositoryFlags) addRepository(flags *pflag.FlagSet) {
 	flags.StringVar(&o.git, "git", "", "repository: a directory, or an https, ssh or file URL")
 	flags.StringVar(&o.ref, "ref", "", "branch, tag or full commit (default: the default branch)")
 	flags.StringArrayVar(&o.paths, "path", nil, "directory of the repository (repeatable)")
-	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
+	flags.BoolVar(&o.state.remoteBases, "allow-remote-bases", false, "allow remote kustomize bases")
 	o.state.addFlags(flags)
 	o.state.addOffline(flags)
 }
@@ -128,7 +125,7 @@ func (o *planOptions) checkArgs(_ *cobra.Command, args []string) error {
 // open fetches the repository.
 func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) (*git.Snapshot, []string, error) {
 	if o.git != "" {
-		o.state.own.URL = o.git
+		o.spec = specFor(o.git, o.paths)
 		snapshot, err := openRepository(ctx, o.git, o.ref)
 		return snapshot, o.paths, err
 	}
@@ -137,7 +134,6 @@ func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) 
 		return nil, nil, err
 	}
 	o.plan, o.spec = plan, plan.Spec
-	o.state.planned = engine.RequestFor(plan.Spec, "", "", "", engine.Access{})
 	src := plan.Spec.Source
 	if src.AwaitsPromotion() {
 		return nil, nil, cli.UsageError("plan %s has no promoted commit. Promote one: refloat cluster promote %[1]s", plan.Name)
@@ -146,13 +142,17 @@ func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) 
 		return nil, nil, cli.UsageError("plan %s needs Secret %s to read its repository, and the Secret stays in the cluster. "+
 			"Clone the repository and use --git DIR", plan.Name, secret)
 	}
-	o.state.own = engine.SourceOptions(src, engine.Access{})
-	snapshot, err := git.Fetch(ctx, o.state.own)
+	snapshot, err := git.Fetch(ctx, engine.SourceOptions(src, engine.Access{}))
 	if err == nil && src.Verify != nil {
 		snapshot.Warnings = append(snapshot.Warnings,
 			fmt.Sprintf("signatures are not checked, because the keys are in Secret %s of the cluster", src.Verify.SecretRef.Name))
 	}
-	return snapshot, o.state.planned.StatePaths, unread(err, src.URL)
+	return snapshot, o.asked().StatePaths, unread(err, src.URL)
+}
+
+// asked returns what a run takes from the plan alone.
+func (o *repositoryFlags) asked() engine.RenderRequest {
+	return engine.RequestFor(o.spec, "", "", "", engine.Access{})
 }
 
 // secretOf returns the name of the first Secret that a source needs; empty if it needs none.
@@ -260,17 +260,13 @@ func (o *planOptions) show(ctx context.Context, env cli.Env, snapshot *git.Snaps
 
 func (o *planOptions) showOrder(env cli.Env, snapshot *git.Snapshot, rendered *preview) error {
 	options, cluster, changes := rendered.options, rendered.cluster, rendered.changes
-	hasBootstrapSecret := func(namespace string) bool {
-		return slices.ContainsFunc(o.existing(options), func(id manifests.ID) bool { return id.Namespace == namespace })
+	var namespaces []string
+	for _, id := range o.existing(options) {
+		namespaces = append(namespaces, id.Namespace)
 	}
-	knownKind := func(gvk schema.GroupVersionKind) (namespaced, known bool) {
-		namespaced, known = options.KnownKinds[gvk.GroupKind()]
-		return namespaced, known
-	}
-	graph, err := order.Build(rendered.Objects, order.Options{
-		Units: rendered.Units, ExistingNamespace: hasBootstrapSecret, KnownKind: knownKind,
-		Release: cmp.Or(o.state.version, template.KubernetesVersion(cluster)),
-	})
+	ordering := engine.Options{}.OrderOptions(namespaces, options.KnownKinds, rendered.Units)
+	ordering.Release = cmp.Or(o.state.version, template.KubernetesVersion(cluster))
+	graph, err := order.Build(rendered.Objects, ordering)
 	if err == nil {
 		err = graph.Stuck(o.existing(options))
 	}
@@ -311,16 +307,6 @@ func withSkipped(err error, rendered *gitops.Result, offline bool) error {
 		hint += " Run without --offline to fetch them."
 	}
 	return fmt.Errorf("%w\n%s", err, hint)
-}
-
-// options returns what lint, plan and render have in common. mirrors are those of the plan that the command can use.
-func (o *repositoryFlags) options(mirrors []v1beta1.Mirror) (gitops.Options, error) {
-	options, err := o.state.options()
-	options.AllowRemoteBases = o.remote
-	for _, m := range mirrors {
-		options.Sources.Mirrors = append(options.Sources.Mirrors, source.Mirror{From: m.From, To: m.To})
-	}
-	return options, err
 }
 
 // existing returns the bootstrap Secrets of the flags and of the plan.

@@ -11,8 +11,8 @@ import (
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
@@ -30,8 +30,8 @@ func clusterPath(
 	}
 	request := engine.RequestFor(plan.Spec, cmp.Or(plan.Namespace, "default"),
 		recovery.TargetName(run, plan.Spec.Cluster.Name), "", engine.Access{})
-	if len(o.BootstrapSecrets) == 0 {
-		o.Decrypt = lint.Closed{} // the keys are in the cluster, and the checks need only names
+	if len(o.BootstrapSecrets) == 0 || o.Mode == gitops.Lint {
+		o.Decrypt = gitops.Closed{} // the keys are in the cluster, and the checks need only names
 	}
 	rendered, err := engine.RenderCluster(ctx, snapshot, request, o)
 	if err != nil {
@@ -60,7 +60,7 @@ func (o *planOptions) cluster(
 	}
 	m, err := clusterPath(ctx, snapshot, o.plan, o.drill, options)
 	if err != nil {
-		return nil, cli.BadInput(withFlag(err))
+		return nil, cli.BadInput(err)
 	}
 	env.Warn(m.Notes)
 	return &engine.ClusterPath{Objects: m.Sources(), Live: m.Live()}, nil
@@ -108,7 +108,7 @@ func lintCluster(
 		}
 		return m, nil, m.Notes
 	}
-	if faults = lint.FaultsOf(err); len(faults) > 0 {
+	if faults = render.Problems(err); len(faults) > 0 {
 		return nil, faults, nil
 	}
 	from := ""

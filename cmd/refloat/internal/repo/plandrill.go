@@ -24,7 +24,7 @@ func (o *planOptions) drilled(
 		}
 	}
 	if o.plan != nil && (!o.drill || request.Drill != nil) {
-		asked := o.state.planned
+		asked := o.asked()
 		request.Data, request.DrillSecrets = asked.Data, asked.DrillSecrets
 		request.NameInGit, request.PlannedName = asked.NameInGit, asked.PlannedName
 	}

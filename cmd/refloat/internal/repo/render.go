@@ -82,7 +82,7 @@ type preview struct {
 
 // render renders the manifests and prints the warnings.
 func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *git.Snapshot, paths []string) (*preview, error) {
-	options, err := o.options(o.spec.DependencyMirrors)
+	options, err := o.state.options(o.spec)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *git.Sna
 	}
 	options.KubeVersion = cmp.Or(o.state.version, template.KubernetesVersion(cluster.Objects), options.KubeVersion)
 	options.Unapplied = o.unapplied
-	rendered, err := o.state.expand(ctx, snapshot, paths, options)
+	rendered, err := expand(ctx, env, snapshot, paths, options)
 	if err != nil {
 		return nil, err
 	}

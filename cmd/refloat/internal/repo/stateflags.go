@@ -15,23 +15,21 @@ import (
 	"github.com/spf13/pflag"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilversion "k8s.io/apimachinery/pkg/util/version"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/internal/yamldoc"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
-	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
-	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
-// stateFlags replace the settings of a plan when a repository is read without one.
+// stateFlags add to the settings of a plan, or replace them when a repository is read without one.
 type stateFlags struct {
 	bootstrapFiles []string
 	mirrors        []string
@@ -40,10 +38,7 @@ type stateFlags struct {
 	kinds          []string
 	namespace      string
 	clusters       []string
-	// planned is what a run takes from the plan; empty without one.
-	planned engine.RenderRequest
-	// own are the options of the repository, for definitions that use another revision of it.
-	own git.Options
+	remoteBases    bool
 }
 
 // addOutsideGit adds the flags for what a new cluster has without Git.
@@ -69,121 +64,131 @@ func (o *stateFlags) addOffline(flags *pflag.FlagSet) {
 	flags.BoolVar(&o.offline, "offline", false, "do not use the network; skip charts and sources that need it")
 }
 
-// forPaths sets the default namespace and the values files of each path.
-func (o *stateFlags) forPaths(options *gitops.Options, paths []string) {
-	options.PathNamespaces, options.PathValues = map[string]string{}, map[string][]string{}
-	for _, p := range paths {
-		options.PathNamespaces[p] = cmp.Or(o.planned.PathNamespaces[p], o.namespace)
-		options.PathValues[p] = o.planned.PathValues[p]
-	}
-}
-
-// expand renders the paths of a repository.
-func (o *stateFlags) expand(ctx context.Context, snap *git.Snapshot, paths []string, options gitops.Options) (*gitops.Result, error) {
-	o.forPaths(&options, paths)
-	rendered, err := gitops.Expand(ctx, snap, paths, options)
-	if err != nil {
-		return nil, cli.BadInput(withFlag(err))
-	}
-	return rendered, nil
-}
-
 // minorVersion matches a version without its patch number.
 var minorVersion = regexp.MustCompile(`^v?\d+\.\d+$`)
 
-// options returns the options for the expansion, from the flags and from the plan.
-func (o *stateFlags) options() (gitops.Options, error) {
-	if minorVersion.MatchString(o.version) {
-		o.version = "v" + strings.TrimPrefix(o.version, "v") + ".0"
+// specFor returns the plan that --git and --path stand for.
+func specFor(address string, paths []string) v1beta1.RecoveryPlanSpec {
+	spec := v1beta1.RecoveryPlanSpec{Source: v1beta1.GitSource{URL: address}}
+	for _, p := range paths {
+		spec.State = append(spec.State, v1beta1.StatePath{Path: p})
 	}
-	out := gitops.Options{Options: render.Options{Offline: o.offline}, KubeVersion: cmp.Or(o.version, helm.DefaultKubeVersion)}
-	if o.offline {
-		out.Mode = gitops.Partial
+	return spec
+}
+
+// request returns what a run would render for a plan with the settings of the flags.
+func (o *stateFlags) request(plan v1beta1.RecoveryPlanSpec) (request engine.RenderRequest, err error) {
+	spec := plan.DeepCopy()
+	for i, s := range spec.State {
+		spec.State[i].Namespace = cmp.Or(s.Namespace, o.namespace)
 	}
-	if _, err := utilversion.ParseSemantic(o.version); o.version != "" && err != nil {
-		return out, cli.UsageError("--kubernetes-version %q: write it as 1.36 or v1.36.3", o.version)
-	}
-	known := map[schema.GroupKind]bool{}
 	for _, text := range o.kinds {
-		gk, namespaced, err := parseKind(text)
+		kind, err := parseKind(text)
 		if err != nil {
-			return out, err
+			return request, err
 		}
-		known[gk] = namespaced
+		spec.KnownKinds = slices.Insert(spec.KnownKinds, 0, kind) // the last entry for a kind counts
 	}
-	maps.Copy(known, o.planned.KnownKinds)
-	out.KnownKinds = openshift.Complete(known)
-	var err error
-	if out.ArgoCD, err = o.argoOptions(); err != nil {
-		return out, err
+	spec.ArgoCD = cmp.Or(spec.ArgoCD, &v1beta1.ArgoCDPolicy{})
+	for _, text := range o.clusters {
+		cluster, err := parseCluster(text)
+		if err != nil {
+			return request, err
+		}
+		spec.ArgoCD.Clusters = append(spec.ArgoCD.Clusters, cluster)
 	}
+	request = engine.RequestFor(*spec, "", "", "", engine.Access{})
 	for _, text := range o.mirrors {
-		from, to, ok := strings.Cut(text, "=")
-		mirror := source.Mirror{From: from, To: to}
-		if !ok {
-			return out, cli.UsageError("--mirror: write it as FROM=TO") // the text may have a password
+		mirror, err := parseMirror(text)
+		if err != nil {
+			return request, err
 		}
-		if err := mirror.Check(); err != nil {
-			return out, cli.UsageError("--mirror: %w", err)
-		}
-		out.Sources.Mirrors = append(out.Sources.Mirrors, mirror)
+		request.Mirrors = append(request.Mirrors, mirror)
+	}
+	for _, m := range spec.DependencyMirrors { // their Secrets stay in the cluster
+		request.Mirrors = append(request.Mirrors, source.Mirror{From: m.From, To: m.To})
 	}
 	for _, file := range o.bootstrapFiles {
 		secrets, err := readBootstrapSecrets(file)
 		if err != nil {
-			return out, cli.UsageError("--bootstrap-file %s: %w", file, err)
+			return request, cli.UsageError("--bootstrap-file %s: %w", file, err)
 		}
-		out.BootstrapSecrets = append(out.BootstrapSecrets, secrets...)
+		request.BootstrapSecrets = append(request.BootstrapSecrets, secrets...)
 	}
+	return request, nil
+}
+
+// options returns how the controller would render a plan with the settings of the flags, and with the caches of the user.
+func (o *stateFlags) options(plan v1beta1.RecoveryPlanSpec) (gitops.Options, error) {
+	if minorVersion.MatchString(o.version) {
+		o.version = "v" + strings.TrimPrefix(o.version, "v") + ".0"
+	}
+	if _, err := utilversion.ParseSemantic(o.version); o.version != "" && err != nil {
+		return gitops.Options{}, cli.UsageError("--kubernetes-version %q: write it as 1.36 or v1.36.3", o.version)
+	}
+	request, err := o.request(plan)
+	settings := engine.Options{Offline: o.offline, AllowRemoteBases: o.remoteBases}
+	out := settings.ExpandOptions(request, cmp.Or(o.version, helm.DefaultKubeVersion))
 	if o.offline {
-		return out, nil
+		out.Mode = gitops.Partial
+	} else if dir, err := os.UserCacheDir(); err == nil { // CI jobs often have no HOME, and need no cache
+		out.Sources.ChartCacheDir = filepath.Join(dir, "refloat", "charts")
+		out.Sources.GitCacheDir = filepath.Join(dir, "refloat", "repositories")
+		out.CacheOutput = true
 	}
-	out.Sources.Own, out.CacheOutput = o.own, true
-	if dir, err := os.UserCacheDir(); err == nil { // CI jobs often have no HOME, and need no cache
-		out.Sources.ChartCacheDir, out.Sources.GitCacheDir = filepath.Join(dir, "refloat", "charts"), filepath.Join(dir, "refloat", "repositories")
-	}
-	return out, nil
+	return out, err
 }
 
-// withFlag adds the matching flag to an error that suggests a field of the plan. If there are
-// several errors, one per line, it changes the first one with the suggestion.
-func withFlag(err error) error {
-	lines := strings.Split(err.Error(), "\n")
-	for i, line := range lines {
-		if strings.Contains(line, "to spec.bootstrapSecrets") {
-			lines[i] += " (here by --bootstrap-file)"
-			return &cli.RewordedError{Err: err, Text: strings.Join(lines, "\n")}
-		}
-	}
-	return err
+// expand renders the paths of a repository.
+func expand(ctx context.Context, env cli.Env, snap *git.Snapshot, paths []string, options gitops.Options) (*gitops.Result, error) {
+	options.Progress = showUnit(env)
+	rendered, err := gitops.Expand(ctx, snap, paths, options)
+	env.Progress("")
+	return rendered, cli.BadInput(err)
 }
 
-// argoOptions returns the settings for Argo CD from the plan and the flags.
-func (o *stateFlags) argoOptions() (gitops.ArgoOptions, error) {
-	out := o.planned.ArgoCD
-	out.Clusters = slices.Clone(out.Clusters)
-	for _, text := range o.clusters {
-		name, server, both := strings.Cut(text, "=")
-		if !both && strings.Contains(text, "://") {
-			name, server = "", text
-		}
-		badServer := server != "" && !strings.HasPrefix(server, "https://")
-		if text == "" || both && (name == "" || server == "") || badServer || strings.ContainsAny(name, "/ ") {
-			return out, cli.UsageError("--argocd-cluster %q: write it as NAME, as https://SERVER or as NAME=https://SERVER", text)
-		}
-		out.Clusters = append(out.Clusters, argocd.ClusterName{Name: name, Server: server})
+// showUnit returns gitops.Options.Progress.
+func showUnit(env cli.Env) func(unit string) {
+	if !env.Smart() {
+		return nil
 	}
-	return out, nil
+	return func(unit string) { env.Progress("Rendering " + redact.Printable(unit)) }
 }
 
 // parseKind reads GROUP/KIND or GROUP/KIND:cluster.
-func parseKind(text string) (gk schema.GroupKind, namespaced bool, err error) {
+func parseKind(text string) (v1beta1.KnownKind, error) {
 	name, clusterScoped := strings.CutSuffix(text, ":cluster")
 	group, kind, ok := strings.Cut(name, "/")
 	if !ok || group == "" || kind == "" || strings.ContainsAny(kind, "/:") {
-		return gk, false, cli.UsageError("--known-kind %q: write it as GROUP/KIND or GROUP/KIND:cluster", text)
+		return v1beta1.KnownKind{}, cli.UsageError("--known-kind %q: write it as GROUP/KIND or GROUP/KIND:cluster", text)
 	}
-	return schema.GroupKind{Group: group, Kind: kind}, !clusterScoped, nil
+	return v1beta1.KnownKind{Group: group, Kind: kind, ClusterScoped: clusterScoped}, nil
+}
+
+// parseCluster reads NAME, https://SERVER or NAME=https://SERVER.
+func parseCluster(text string) (v1beta1.ArgoCDCluster, error) {
+	name, server, both := strings.Cut(text, "=")
+	if !both && strings.Contains(text, "://") {
+		name, server = "", text
+	}
+	badServer := server != "" && !strings.HasPrefix(server, "https://")
+	if text == "" || both && (name == "" || server == "") || badServer || strings.ContainsAny(name, "/ ") {
+		return v1beta1.ArgoCDCluster{}, cli.UsageError("--argocd-cluster %q: write it as NAME, as https://SERVER or as NAME=https://SERVER", text)
+	}
+	return v1beta1.ArgoCDCluster{Name: name, Server: server}, nil
+}
+
+// parseMirror reads FROM=TO.
+func parseMirror(text string) (source.Mirror, error) {
+	from, to, ok := strings.Cut(text, "=")
+	mirror := source.Mirror{From: from, To: to}
+	if !ok {
+		return mirror, cli.UsageError("--mirror: write it as FROM=TO") // the text may have a password
+	}
+	if err := mirror.Check(); err != nil {
+		return mirror, cli.UsageError("--mirror: %w", err)
+	}
+	return mirror, nil
 }
 
 // readBootstrapSecrets reads a file of Secrets and ConfigMaps. Errors quote nothing from it,

@@ -32,16 +32,16 @@ func (o *Target) AddFlags(flags *pflag.FlagSet) {
 
 // Render renders the repository for a cluster with a version of Kubernetes.
 func (o *Target) Render(ctx context.Context, env cli.Env, version string) (*engine.Rendered, error) {
-	o.state.version, o.state.own.URL = version, o.Git
+	o.state.version = version
 	snapshot, err := openRepository(ctx, o.Git, o.ref)
 	if err != nil {
 		return nil, err
 	}
-	options, err := o.state.options()
+	options, err := o.state.options(specFor(o.Git, o.Paths))
 	if err != nil {
 		return nil, err
 	}
-	rendered, err := o.state.expand(ctx, snapshot, o.Paths, options)
+	rendered, err := expand(ctx, env, snapshot, o.Paths, options)
 	if err != nil {
 		return nil, err
 	}

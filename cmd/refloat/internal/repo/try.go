@@ -95,7 +95,7 @@ func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	o.lint.state.addFlags(flags)
 	o.lint.state.addOffline(flags)
 	flags.Lookup("default-namespace").Usage += ` (default "default")`
-	flags.BoolVar(&o.lint.remote, "allow-remote-bases", false, "allow remote kustomize bases")
+	flags.BoolVar(&o.lint.state.remoteBases, "allow-remote-bases", false, "allow remote kustomize bases")
 	o.addRepositoryFlags(flags)
 	flags.BoolVar(&o.lintOnly, "lint-only", false, "skip the drill")
 	flags.StringArrayVar(&o.values, "values", nil, "values file for the chart that is checked, relative to DIR (repeatable)")
@@ -144,7 +144,11 @@ func (o *tryOptions) inWorkDir(ctx context.Context, env cli.Env, do func(context
 	if err != nil {
 		return cli.BadInput(err)
 	}
-	r := &tryCall{tryOptions: o, Env: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: env.Say}}
+	say := func(format string, args ...any) {
+		env.Progress("")
+		env.Say(format, args...)
+	}
+	r := &tryCall{tryOptions: o, Env: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: say}}
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = cli.WithCode(cli.ExitUnknown, errors.New("interrupted")) // 1 would mean "no"
 	}
@@ -163,18 +167,30 @@ func (r *tryCall) try(ctx context.Context, args []string) (err error) {
 	if !r.lintOnly && !r.init && r.base == "" && assets.Cached() {
 		defer r.startEarly(ctx)()
 	}
-	if err := r.trial.Lint(ctx); err != nil {
-		return cli.BadInput(err)
+	err = cli.BadInput(r.trial.Lint(ctx))
+	r.Progress("")
+	if err == nil && !r.lintOnly && !r.init && ctx.Err() == nil {
+		err = r.trial.Drill(ctx, r)
 	}
-	if r.init {
+	switch {
+	case ctx.Err() != nil:
+		return r.interrupted(ctx)
+	case err != nil:
+		return err
+	case r.init:
 		return r.writeConfig()
 	}
-	if !r.lintOnly {
-		if err := r.trial.Drill(ctx, r); err != nil {
-			return err
-		}
-	}
 	return r.finish()
+}
+
+// interrupted prints the findings so far. It writes no reports, because they would lack the other clusters.
+func (r *tryCall) interrupted(ctx context.Context) error {
+	if len(r.trial.Clusters) == 0 {
+		return ctx.Err()
+	}
+	r.reportDir, r.explain = "", false
+	_ = r.finish() // the exit code is that of the interrupt
+	return ctx.Err()
 }
 
 // maxInput limits the manifests on standard input, as the rendering limits one file.
@@ -226,7 +242,7 @@ func (r *tryCall) writeConfig() error {
 // prepare checks the flags, completes their defaults and configures the trial.
 func (r *tryCall) prepare() (err error) {
 	if r.trial.Tree.IsRepository() {
-		r.lint.git = r.trial.Tree.Root // for definitions that use a tag of the repository
+		r.lint.spec = specFor(r.trial.Tree.Root, nil) // for definitions that use a tag of the repository
 	}
 	if r.reportDir != "" { // CI jobs depend on the reports, so fail before the drill
 		if err := makeWritable(r.reportDir); err != nil {
@@ -250,7 +266,7 @@ func (r *tryCall) prepare() (err error) {
 	r.lint.state.version = version
 	r.trial.Paths, r.trial.Values, r.trial.Namespace = r.lint.paths, r.values, cmp.Or(r.lint.state.namespace, "default")
 	r.trial.Sandbox = try.Sandbox{Containers: r.containers != nil, Egress: r.nodes.Egress, Placeholders: len(r.lint.secrets) > 0}
-	r.trial.Options, err = r.lint.expandOptions()
+	r.trial.Options, err = r.lint.expandOptions(r.Env)
 	r.trial.Linter = linter.Linter{Release: version, Now: time.Now(), ImageMirrors: r.nodes.Mirrors}
 	return err
 }

@@ -40,7 +40,7 @@ func (r *tryCall) startSandbox(ctx context.Context) error {
 		return err
 	}
 	o.Controller = append(o.Controller, fmt.Sprint("--sandbox-partial=", !r.example),
-		fmt.Sprint("--sandbox-offline=", r.example || r.lint.state.offline), fmt.Sprint("--allow-remote-bases=", r.lint.remote))
+		fmt.Sprint("--sandbox-offline=", r.example || r.lint.state.offline), fmt.Sprint("--allow-remote-bases=", r.lint.state.remoteBases))
 	if r.base != "" {
 		for _, source := range append(r.trial.Trusted, "") { // without any flag, all sources are trusted
 			o.Controller = append(o.Controller, "--sandbox-trusted="+source)

@@ -82,6 +82,8 @@ type Management struct {
 	held      map[string]string
 	stuck     map[string]bool
 	workloads map[types.UID]*Workload
+	// addresses has the URL of each workload cluster that has ever existed.
+	addresses map[string]bool
 	t         testing.TB
 }
 
@@ -95,6 +97,7 @@ func New(t testing.TB, o Options) *Management {
 		held:      map[string]string{},
 		stuck:     map[string]bool{},
 		workloads: map[types.UID]*Workload{},
+		addresses: map[string]bool{},
 		t:         t,
 	}
 	o.StatusOf = append(o.StatusOf, &clusterv1.Cluster{})

@@ -92,19 +92,16 @@ func (m *Management) provision(ctx context.Context, cluster *clusterv1.Cluster) 
 	return m.Store.Status().Update(ctx, cluster)
 }
 
-// addWorkload starts the API server of a cluster. The kernel can offer the port of a stopped one,
-// whose kubeconfig would then reach the new cluster.
+// addWorkload starts the API server of a cluster. The kernel can offer the port of a stopped or deleted one,
+// whose kubeconfig would then reach the new cluster. Tests also keep the content of a cluster by its address.
 func (m *Management) addWorkload(cluster types.UID) *Workload {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for {
 		// A restore would replace a whole UID.
 		w := newWorkload("kube-system-of-"+types.UID(strings.TrimLeft(string(cluster), "0-")), m.Clock.Now())
-		taken := false
-		for _, other := range m.workloads {
-			taken = taken || other.server.URL == w.server.URL
-		}
-		if !taken {
+		if !m.addresses[w.server.URL] {
+			m.addresses[w.server.URL] = true
 			m.t.Cleanup(w.server.Close)
 			m.workloads[cluster] = w
 			return w
