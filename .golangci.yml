@@ -208,6 +208,24 @@ linters:
           deny:
             - pkg: github.com/refloat-dev/refloat/manifests/check/lint
               desc: lint reads the results of the other packages
+        manifests-source:
+          files: ["${base-path}/manifests/source/**", "!$test"]
+          deny:
+            - pkg: github.com/refloat-dev/refloat/manifests/render
+              desc: &flow imports follow the flow from source to render, gitops, order, apply and verify
+        manifests-before-gitops:
+          files: ["${base-path}/manifests/{source,render}/**", "!$test"]
+          deny:
+            - {pkg: github.com/refloat-dev/refloat/manifests/gitops, desc: *flow}
+        manifests-before-order:
+          files: ["${base-path}/manifests/{source,render,gitops}/**", "!$test"]
+          deny:
+            - {pkg: github.com/refloat-dev/refloat/manifests/order, desc: *flow}
+        manifests-before-apply:
+          files: ["${base-path}/manifests/{source,render,gitops,order}/**", "!$test"]
+          deny:
+            - {pkg: github.com/refloat-dev/refloat/manifests/apply, desc: *flow}
+            - {pkg: github.com/refloat-dev/refloat/manifests/verify, desc: *flow}
         manifests-index:
           files: ["${base-path}/manifests/index/**", "!$test"]
           list-mode: lax

@@ -4,20 +4,19 @@
 // The subpackages read a commit, render it, apply the objects in order and verify the cluster.
 // They do not depend on Cluster API or on schedules. In the order of the data flow:
 //
-//	source              a commit                            -> a file tree
-//	render              YAML, kustomizations, Helm charts   -> objects
-//	gitops              Flux and Argo CD objects            -> units and their objects
-//	decay/images        the objects and registries          -> images that cannot be pulled
-//	decay/expiry        the objects                         -> dates of certificates and tokens
-//	decay/retired       the name of an image or a chart     -> whether it is known to be gone
-//	drill               the objects, for a drill            -> objects that cannot affect production
-//	order               objects and their dependencies      -> a graph
-//	apply               a graph and a cluster               -> applied objects
-//	handover            the units and a cluster             -> a Flux or Argo CD that agrees
-//	health              one live object                     -> its health
-//	verify              the objects and a cluster           -> missing, changed and extra objects
+//	source      a commit, a chart or an artifact    -> a file tree
+//	render      YAML, kustomizations, Helm charts   -> objects
+//	gitops      Flux and Argo CD objects            -> units and their objects
+//	drill       the objects, for a drill            -> objects that cannot affect production
+//	order       objects and their dependencies      -> a graph
+//	check       the objects and the graph           -> what would fail on a new cluster
+//	apply       a graph and a cluster               -> applied objects
+//	handover    the units and a cluster             -> a Flux or Argo CD that agrees
+//	verify      the objects and a cluster           -> missing, changed and extra objects
+//	loss        the objects and a cluster           -> what its deletion would lose
 //
-// Package kinds is what they all know about the operators of other projects.
+// They share three packages: kinds knows Kubernetes and the operators of other projects, index answers questions about
+// the rendered objects, and health judges one live object. Other programs import package repository.
 package manifests
 
 import (

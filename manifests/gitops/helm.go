@@ -76,7 +76,10 @@ func (r *argoRenderer) chart(ctx context.Context, q argocd.HelmRequest) (*chart.
 	if q.Chart == "" {
 		return r.charts.fromTree(ctx, q.Tree.FS, q.Path, r.dependencyAuth)
 	}
-	ref := chart.Ref{Repository: q.RepoURL, Name: q.Chart, Version: q.Version, Auth: r.chartAuth(q.RepoURL), PassCredentials: q.PassCredentials}
+	ref := chart.Ref{
+		Repository: q.RepoURL, Name: q.Chart, Version: q.Version,
+		Auth: r.chartAuth(q.RepoURL), PassCredentials: q.PassCredentials,
+	}
 	if !strings.Contains(ref.Repository, "://") {
 		ref.Repository = "oci://" + ref.Repository
 	}

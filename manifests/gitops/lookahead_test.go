@@ -1,18 +1,21 @@
 package gitops
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
 )
@@ -134,5 +137,37 @@ func TestOutputIsStoredOnlyWithoutSecrets(t *testing.T) {
 		if stored := len(files) > 1; stored != c.stored { // one is the archive
 			t.Errorf("%s: the cache has %v", name, files)
 		}
+	}
+}
+
+func TestInterruptedLintKeepsWhatIsRendered(t *testing.T) {
+	for tool, installing := range installers {
+		t.Run(tool, func(t *testing.T) {
+			_, o := serveTemplates(t, map[string]string{"a": cm("a"), "b": cm("b"), "c": cm("c")})
+			ctx, interrupt := context.WithCancel(t.Context())
+			defer interrupt()
+			var shown []string
+			o.Mode = Lint
+			o.Progress = func(unit string) {
+				if shown = append(shown, unit); strings.HasSuffix(unit, "/b") {
+					interrupt()
+				}
+			}
+			r, err := Expand(ctx, installing("a", "b", "c").snapshot(), []string{"s"}, o)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if len(shown) != 2 || !strings.HasSuffix(shown[0], "/a") {
+				t.Errorf("progress showed %q, want a and b", shown)
+			}
+			if !slices.ContainsFunc(r.Objects, func(o manifests.Object) bool { return o.GetKind() == "ConfigMap" && o.GetName() == "a" }) {
+				t.Error("the object of chart a is missing")
+			}
+			if !slices.ContainsFunc(r.Skipped, func(p manifests.Problem) bool {
+				return p.Object.Name == "c" && strings.Contains(p.Message, string(manifests.Interrupted))
+			}) {
+				t.Errorf("skipped %v, want c because of the interrupt", r.Skipped)
+			}
+		})
 	}
 }

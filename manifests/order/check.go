@@ -130,7 +130,8 @@ func (s *set) scope(gvk schema.GroupVersionKind, o Options) (scope, cause) {
 // exact flag to add.
 func undefined(gk schema.GroupKind, scope string) cause {
 	if !strings.Contains(gk.Group, ".") { // an API group of Kubernetes itself, which cannot be extended
-		return cause{rule: manifests.InvalidObject, before: fmt.Sprintf("Kubernetes has no kind %s. Fix the apiVersion or kind of ", kindName(gk))}
+		before := fmt.Sprintf("Kubernetes has no kind %s. Fix the apiVersion or kind of ", kindName(gk))
+		return cause{rule: manifests.InvalidObject, before: before}
 	}
 	if openshift.Own(gk) {
 		return cause{rule: manifests.MissingDefinition, before: fmt.Sprintf("%s is a kind of OpenShift. If the cluster runs OpenShift, pass "+

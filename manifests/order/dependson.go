@@ -21,7 +21,8 @@ func dependsOn(s *set, g *draft) manifests.Problems {
 	for i, it := range s.Items {
 		references := References(it)
 		if len(references) > maxReferences {
-			faults = append(faults, problemf(manifests.OrderFault, "%s: %s lists more than %d objects", it.Where(), dependsOnAnnotation, maxReferences))
+			faults = append(faults, problemf(manifests.OrderFault,
+				"%s: %s lists more than %d objects", it.Where(), dependsOnAnnotation, maxReferences))
 			continue
 		}
 		for _, r := range references {

@@ -49,15 +49,15 @@ func TestFaults(t *testing.T) {
 		},
 		"no namespace": {
 			objects: cluster("v1", "Secret", "a"),
-			fault:   "Secret a (f.yaml:1) has no metadata.namespace. Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace",
+			fault:   "Secret a (f.yaml:1) has no metadata.namespace. Set it in the file or the kustomization, for the path in a RecoveryPlan (spec.state), or with --default-namespace",
 		},
 		"no namespace for several": {
 			objects: docs(cluster("v1", "Secret", "a"), cluster("v1", "Secret", "b"), cluster("v1", "Secret", "c")),
-			fault:   "Secret a (f.yaml:1) and 2 more objects have no metadata.namespace. Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace",
+			fault:   "Secret a (f.yaml:1) and 2 more objects have no metadata.namespace. Set it in the file or the kustomization, for the path in a RecoveryPlan (spec.state), or with --default-namespace",
 		},
 		"no namespace for a custom kind": {
 			objects: docs(widgets, cluster("example.com/v1", "Widget", "a")),
-			fault:   "Widget.example.com a (f.yaml:2) has no metadata.namespace. Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace",
+			fault:   "Widget.example.com a (f.yaml:2) has no metadata.namespace. Set it in the file or the kustomization, for the path in a RecoveryPlan (spec.state), or with --default-namespace",
 		},
 		"a namespace in a cluster-scoped object": {
 			objects: meta("v1", "Namespace", "a"),

@@ -26,7 +26,8 @@ func readUnits(list []manifests.Unit) (*units, manifests.Problems) {
 	var faults manifests.Problems
 	for i, unit := range list {
 		if first, taken := u.index[unit.Name]; taken {
-			faults = append(faults, problemf(manifests.OrderFault, "%s is defined twice: in %s and %s. Keep one of them", unit.Name, list[first].Origin, unit.Origin))
+			faults = append(faults, problemf(manifests.OrderFault,
+				"%s is defined twice: in %s and %s. Keep one of them", unit.Name, list[first].Origin, unit.Origin))
 			continue
 		}
 		u.index[unit.Name] = i
@@ -59,7 +60,8 @@ func (u *units) links() (links []link, faults manifests.Problems) {
 				faults = append(faults, problemf(manifests.OrderFault, "%s: %s: %s not found in the repository. Add it, or remove the dependency",
 					whereUnit(unit), d.Reason, d.Unit))
 			case on == i:
-				faults = append(faults, problemf(manifests.OrderFault, "%s: %s refers to the unit itself. Remove the dependency", whereUnit(unit), d.Reason))
+				faults = append(faults, problemf(manifests.OrderFault,
+					"%s: %s refers to the unit itself. Remove the dependency", whereUnit(unit), d.Reason))
 			default:
 				links = append(links, link{from: on, to: i, gate: Ready, kind: Declared, reason: d.Reason})
 			}

@@ -136,7 +136,8 @@ func (r *Resolver) explain(ctx context.Context, o git.Options, err error) error 
 	anonymous := a.Username == "" && a.Password == "" && a.BearerToken == "" && len(a.SSHIdentity) == 0
 	if anonymous && (unreachable.Why == manifests.Denied || unreachable.Why == manifests.Absent) {
 		message += "; no credentials were sent: " +
-			"add a Secret with them to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file, and name it in the definition of the repository"
+			"add a Secret with them to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file, " +
+			"and name it in the definition of the repository"
 	}
 	return &unreadError{message}
 }

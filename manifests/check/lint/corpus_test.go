@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -100,7 +101,11 @@ func TestCorpus(t *testing.T) {
 			broken++
 		}
 		t.Run(e.Name(), func(t *testing.T) {
-			report, err := lint.Run(rendered(t, filepath.Join(corpus, e.Name(), "repo"), in))
+			in := rendered(t, filepath.Join(corpus, e.Name(), "repo"), in)
+			if in.Invalid, err = validate.Offline(t.Context(), in.Objects, validate.Options{Release: in.Release}); err != nil {
+				t.Fatal(err)
+			}
+			report, err := lint.Run(in)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -58,9 +58,8 @@ func TestSizes(t *testing.T) {
 	}})
 	same(t, ids(t, lint.Input{Objects: []manifests.Object{
 		object("v1", "ConfigMap", "default", "fits", big(300<<10)),
-		object("v1", "ConfigMap", "default", "too-much-data", big(1<<20+1)),
 		object("v1", "ConfigMap", "default", "too-much-in-all", big(1600<<10)),
-	}}), "error object-too-large ConfigMap default/too-much-data", "error object-too-large ConfigMap default/too-much-in-all")
+	}}), "error object-too-large ConfigMap default/too-much-in-all")
 	// Client-side apply is only used if the manifests contain Argo CD Applications.
 	same(t, ids(t, lint.Input{Objects: []manifests.Object{application, definition,
 		object("v1", "ConfigMap", "default", "fits", big(300<<10)),

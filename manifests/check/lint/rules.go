@@ -51,7 +51,8 @@ var kindRules = []Rule{
 var referenceRules = []Rule{
 	{"missing-secret", Error, "A Secret is missing",
 		"It was probably created by hand. On a new cluster, pods that need it will not start.",
-		"Add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file, or add a SealedSecret, ExternalSecret or Certificate that creates it."},
+		"Add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file, " +
+			"or add a SealedSecret, ExternalSecret or Certificate that creates it."},
 	{"missing-configmap", Error, "A ConfigMap is missing",
 		"It was probably created by hand. On a new cluster, pods that need it will not start.",
 		"Add the ConfigMap to the repository."},

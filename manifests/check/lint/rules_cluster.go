@@ -54,7 +54,8 @@ var admissionRules = []Rule{
 var keyRules = []Rule{
 	{"sealed-secrets-key", Error, "The key of a SealedSecret is missing",
 		"The controller of a new cluster creates a new key, which does not open existing SealedSecrets.",
-		"Add the key to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file: a Secret whose name begins with sealed-secrets, in the controller's namespace."},
+		"Add the key to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file: " +
+			"a Secret whose name begins with sealed-secrets, in the controller's namespace."},
 	{"sops-key", Error, "The key of a SOPS file is missing",
 		"The key was created by hand. A new cluster cannot decrypt the file.",
 		"Add a Secret with the age or PGP key to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file."},

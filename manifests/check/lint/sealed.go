@@ -194,7 +194,8 @@ func unopened(c *checker, items []*item, keys *sealingKeys, severity Severity) f
 	f := finding{rule: "sealed-secrets-key", severity: severity, subject: "unopened",
 		message: "the backup has " + text.Count(len(keys.secrets), "sealing key") + " and cannot open {}",
 		why:     "The controller adds a key every 30 days, and the running cluster has all of them. A new one has only the backup.",
-		fix: "Add every Secret with the label " + sealedsecrets.KeyLabel + " to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file. " +
+		fix: "Add every Secret with the label " + sealedsecrets.KeyLabel +
+			" to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file. " +
 			"If the name or namespace of a SealedSecret changed, seal it again."}
 	if len(names) > 1 {
 		f.message += " (" + some(names) + ")"

@@ -41,8 +41,8 @@ func (t *gitopsTool) absent() finding {
 		message: fmt.Sprintf("%s, which reads {}, is missing: Refloat applies the workloads, "+
 			"but a new cluster does not sync from Git until %s is installed", t.name, t.name),
 		why: fmt.Sprintf("%s was installed on the running cluster from outside of these paths.", t.name),
-		fix: fmt.Sprintf("Add %s to the paths. If something else installs %s on a new cluster, use --known-kind or spec.knownKinds of a RecoveryPlan.",
-			t.install, t.name),
+		fix: fmt.Sprintf("Add %s to the paths. If something else installs %s on a new cluster, "+
+			"use --known-kind or spec.knownKinds of a RecoveryPlan.", t.install, t.name),
 	}
 }
 

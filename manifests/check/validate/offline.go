@@ -34,7 +34,7 @@ func Offline(ctx context.Context, objects []manifests.Object, o Options) ([]mani
 	}
 	verdicts := make([]verdict, len(objects))
 	custom, others := split(objects)
-	group, ctx := errgroup.WithContext(ctx)
+	var group errgroup.Group
 	group.SetLimit(parallelCalls)
 	for _, kind := range custom {
 		group.Go(func() error { return l.checkCustom(ctx, kind, objects, verdicts) })
@@ -48,7 +48,7 @@ func Offline(ctx context.Context, objects []manifests.Object, o Options) ([]mani
 			return err
 		})
 	}
-	err := group.Wait()
+	err := cmp.Or(group.Wait(), ctx.Err())
 	var problems []manifests.Problem
 	for i, v := range verdicts {
 		if id := objects[i].ID(); v.refusal != "" && !v.undecoded && len(Schemas(objects[i:i+1], o.Release)) == 0 {

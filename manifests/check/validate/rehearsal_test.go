@@ -10,10 +10,8 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
-	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/e2e/support/casetest"
 	"github.com/refloat-dev/refloat/manifests"
@@ -23,20 +21,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 )
-
-// parsed reads objects with one object per line.
-func parsed(t *testing.T, lines string) []manifests.Object {
-	t.Helper()
-	var all []manifests.Object
-	for i, line := range strings.Split(strings.TrimSpace(lines), "\n") {
-		u := &unstructured.Unstructured{}
-		if err := yaml.Unmarshal([]byte(line), &u.Object); err != nil {
-			t.Fatalf("%s: %v", line, err)
-		}
-		all = append(all, manifests.Object{Unstructured: u, Origin: manifests.Origin{File: "state.yaml", Line: i + 1}})
-	}
-	return all
-}
 
 func run(t *testing.T, objects []manifests.Object, change func(*validate.Options)) *validate.Result {
 	t.Helper()
@@ -74,6 +58,8 @@ func TestNewObjects(t *testing.T) {
 		{"plain-prefix", network + "192.168.7.0/24}}]}]}}", ""},
 		{"restarts-containers", pods + "resizePolicy: [{resourceName: memory, restartPolicy: RestartContainer}]}]}}}}", "spec.template.spec.initContainers[0].resizePolicy"},
 		{"restarts-nothing", pods + "resizePolicy: [{resourceName: memory, restartPolicy: NotRequired}]}]}}}}", ""},
+		{"privileged", pods + "securityContext: {privileged: true}}]}}}}", ""},
+		{"local-traffic", "{apiVersion: v1, kind: Service, metadata: {name: %, namespace: none}, spec: {type: LoadBalancer, externalTrafficPolicy: Local, ports: [{port: 80}]}}", ""},
 		{"beyond-int32", custom + "{size: 4294967296}}", "spec.size"},
 		{"a-rule-is-broken", custom + "{size: 3, most: 2}}", "size exceeds most"},
 		{"twice-in-a-set", custom + "{names: [a, a]}}", "spec.names[1]"},

@@ -58,8 +58,8 @@ type Generated struct {
 func (e *Expander) ApplicationSet(ctx context.Context, o manifests.Object) (*Generated, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	limit := newDeadline(e.options.Limits.Time, func() {
-		cancel(fmt.Errorf("takes longer than %s: generate fewer Applications", words.Duration(e.options.Limits.Time)))
+	limit := newDeadline(e.options.limits.Time, func() {
+		cancel(fmt.Errorf("takes longer than %s: generate fewer Applications", words.Duration(e.options.limits.Time)))
 	})
 	defer limit.timer.Stop()
 	s := &set{Expander: e, ctx: ctx, object: o, out: &Generated{After: map[manifests.ID][]manifests.Dependency{}}, names: map[string]bool{}}
@@ -70,7 +70,7 @@ func (e *Expander) ApplicationSet(ctx context.Context, o manifests.Object) (*Gen
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", where(o), err)
 	}
-	s.templates = newTemplater(ctx, s.definition.Spec.GoTemplate, d, e.options.Limits)
+	s.templates = newTemplater(ctx, s.definition.Spec.GoTemplate, d, e.options.limits)
 	s.templates.deadline = limit
 	for i, g := range s.definition.Spec.Generators {
 		if err := s.generator(i, g); err != nil {

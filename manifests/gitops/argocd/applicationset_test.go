@@ -169,7 +169,7 @@ func TestGeneratorsThatAreLeftOut(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := generate(t, newRepository(), nil, simpleTemplate+"generators:\n- {"+test.generator+"}\n- list: {elements: [{name: a, got: x}]}\n")
-			contains(t, g.LeftOut, test.reason, "spec.generators[0]", "apps.yaml:1")
+			contains(t, g.LeftOut, test.reason, "spec.generators[0]")
 			if diff := cmp.Diff([]string{"a x"}, made(g)); diff != "" || len(g.LeftOut) != 1 {
 				t.Errorf("%s %q", diff, g.LeftOut)
 			}

@@ -29,8 +29,9 @@ type Options struct {
 	Sync []string
 	// Scope reports whether a kind is namespaced. Unknown kinds count as namespaced. nil means the
 	// built-in kinds.
-	Scope  Scope
-	Limits Limits
+	Scope Scope
+	// limits are lowered by tests.
+	limits limits
 }
 
 // ClusterName identifies a cluster in Argo CD by name, by API server, or by both.
@@ -39,8 +40,8 @@ type ClusterName struct{ Name, Server string }
 // Scope returns the scope of a kind.
 type Scope func(schema.GroupKind) (namespaced, known bool)
 
-// Limits limit the cost of one ApplicationSet. Zero values mean the defaults.
-type Limits struct {
+// limits limit the cost of one ApplicationSet. Zero values mean the defaults.
+type limits struct {
 	// Applications limits the Applications of one ApplicationSet, and its parameter sets. Default
 	// 10,000.
 	Applications int
@@ -62,7 +63,7 @@ const (
 	maxFiles = 100_000
 )
 
-func (l Limits) withDefaults() Limits {
+func (l limits) withDefaults() limits {
 	l.Applications = cmp.Or(l.Applications, 10_000)
 	l.TemplateBytes = cmp.Or(l.TemplateBytes, 1<<20)
 	l.Memory = cmp.Or(l.Memory, 1<<30)
@@ -85,7 +86,7 @@ func NewExpander(renderer Renderer, settings *Settings, o Options) *Expander {
 	if o.Scope == nil {
 		o.Scope = Scopes(nil)
 	}
-	o.Limits = o.Limits.withDefaults()
+	o.limits = o.limits.withDefaults()
 	return &Expander{renderer: renderer, settings: settings, options: o}
 }
 

@@ -180,7 +180,8 @@ func (s *set) clusters(body map[string]any) ([]params, error) {
 		all = append(all, p)
 	}
 	if len(known) == 0 && !selector.empty() {
-		s.warn("selects clusters by label, but no cluster Secret is known: add them to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
+		s.warn("selects clusters by label, but no cluster Secret is known: " +
+			"add them to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	}
 	if nested.Bool(body, "flatList") {
 		return []params{{"clusters": all}}, nil

@@ -121,8 +121,8 @@ func (s *set) gitDirectories(tree Tree, items []gitItem, prefix string) ([]param
 }
 
 func (s *set) checkCount(n int) error {
-	if n > s.options.Limits.Applications {
-		return fmt.Errorf("generates more than %d Applications: limit its generators", s.options.Limits.Applications)
+	if n > s.options.limits.Applications {
+		return fmt.Errorf("generates more than %d Applications: limit its generators", s.options.limits.Applications)
 	}
 	return nil
 }

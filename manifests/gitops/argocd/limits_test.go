@@ -8,9 +8,9 @@ import (
 )
 
 // exceeds expands a definition and checks that it ends with a clear error.
-func exceeds(t *testing.T, limits Limits, spec, want string) {
+func exceeds(t *testing.T, limits limits, spec, want string) {
 	t.Helper()
-	g, err := NewExpander(newRepository(), nil, Options{Limits: limits}).ApplicationSet(context.Background(), appSet(t, spec))
+	g, err := NewExpander(newRepository(), nil, Options{limits: limits}).ApplicationSet(context.Background(), appSet(t, spec))
 	if err == nil {
 		t.Fatalf("made %d Applications", len(g.Applications))
 	}
@@ -30,7 +30,7 @@ func TestApplicationsAreLimited(t *testing.T) {
 		"equal generators": {list(2, "a") + ", " + list(2, "a"), "two Applications get the name"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			exceeds(t, Limits{Time: time.Hour, Applications: 100}, goTemplate("{{.a}}", "")+"generators: ["+test.generators+"]\n", test.want)
+			exceeds(t, limits{Time: time.Hour, Applications: 100}, goTemplate("{{.a}}", "")+"generators: ["+test.generators+"]\n", test.want)
 		})
 	}
 }
@@ -47,13 +47,13 @@ func TestTemplatesAreLimited(t *testing.T) {
 	d, _ := dialectOf(nil)
 	for name, test := range map[string]struct {
 		template string
-		limits   Limits
+		limits   limits
 		want     string
 	}{
-		"time":   {`{{range 20000000}}{{end}}`, Limits{Time: 20 * time.Millisecond}, "of CPU time"},
-		"memory": {`{{len (repeat 200000000 "a")}}`, Limits{Memory: 128 << 20}, "more than 128 MiB of memory"},
-		"stack":  {`{{define "a"}}{{if .}}{{template "a" (sub . 1)}}{{end}}{{end}}{{template "a" 60000}}`, Limits{}, "too deeply"},
-		"output": {`{{range 101}}a{{end}}`, Limits{TemplateBytes: 100}, "the output is too large"},
+		"time":   {`{{range 20000000}}{{end}}`, limits{Time: 20 * time.Millisecond}, "of CPU time"},
+		"memory": {`{{len (repeat 200000000 "a")}}`, limits{Memory: 128 << 20}, "more than 128 MiB of memory"},
+		"stack":  {`{{define "a"}}{{if .}}{{template "a" (sub . 1)}}{{end}}{{end}}{{template "a" 60000}}`, limits{}, "too deeply"},
+		"output": {`{{range 101}}a{{end}}`, limits{TemplateBytes: 100}, "the output is too large"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := newTemplater(t.Context(), true, d, test.limits.withDefaults()).text(test.template, params{})
@@ -81,18 +81,18 @@ templatePatch: 'metadata: {labels: {a: "{{.a}}"}}'
 
 func TestCopiesOfTheTemplateAreLimited(t *testing.T) {
 	spec := "generators: [{" + elementsOf(1000, "a") + "}]\ntemplate: {metadata: {name: '{{a}}'}, spec: {x: [" + strings.Repeat("a,", 2500) + "]}}\n"
-	exceeds(t, Limits{Time: time.Hour}, spec, "more than 2000000 keys and values")
+	exceeds(t, limits{Time: time.Hour}, spec, "more than 2000000 keys and values")
 }
 
 func TestTimeIsLimited(t *testing.T) {
 	// No single Application uses up the CPU time.
 	o := appSet(t, "goTemplate: true\ngenerators: [{"+elementsOf(1000, "a")+"}]\ntemplate: {metadata: {name: '{{range 1000000}}{{end}}{{.a}}'}}\n")
-	_, err := NewExpander(newRepository(), nil, Options{Limits: Limits{Time: time.Second}}).ApplicationSet(context.Background(), o)
+	_, err := NewExpander(newRepository(), nil, Options{limits: limits{Time: time.Second}}).ApplicationSet(context.Background(), o)
 	if err == nil || !strings.Contains(err.Error(), "more than 1s of CPU time") {
 		t.Errorf("error %v", err)
 	}
 	many := "template: {metadata: {name: '{{a}}-{{b}}'}}\ngenerators: [{matrix: {generators: [{" + elementsOf(100, "a") + "}, {" + elementsOf(100, "b") + "}]}}]\n"
-	_, err = NewExpander(newRepository(), nil, Options{Limits: Limits{Time: time.Nanosecond}}).ApplicationSet(context.Background(), appSet(t, many))
+	_, err = NewExpander(newRepository(), nil, Options{limits: limits{Time: time.Nanosecond}}).ApplicationSet(context.Background(), appSet(t, many))
 	if err == nil || !strings.Contains(err.Error(), "takes longer than") {
 		t.Errorf("error %v", err)
 	}

@@ -26,7 +26,7 @@ const missingKeyError = "missingkey=error"
 // child process.
 type templater struct {
 	ctx     context.Context
-	limits  Limits
+	limits  limits
 	goMode  bool
 	dialect dialect
 	// deadline is paused while the child process works; nil if there is none.
@@ -37,7 +37,7 @@ type templater struct {
 	output outputLimit
 }
 
-func newTemplater(ctx context.Context, goMode bool, d dialect, limits Limits) *templater {
+func newTemplater(ctx context.Context, goMode bool, d dialect, limits limits) *templater {
 	return &templater{
 		ctx:     ctx,
 		limits:  limits,

@@ -11,7 +11,7 @@ type Texts struct{ t *templater }
 // function name.
 func NewTexts(ctx context.Context, left, right, name string) *Texts {
 	d := dialect{MissingKey: missingKeyError, Left: left, Right: right, Function: name}
-	return &Texts{newTemplater(ctx, true, d, Limits{}.withDefaults())}
+	return &Texts{newTemplater(ctx, true, d, limits{}.withDefaults())}
 }
 
 // Fill fills the values into one text.

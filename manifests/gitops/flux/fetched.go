@@ -151,8 +151,8 @@ func (r *reader) readOCI(field string, id manifests.ID) (source.OCIReference, oc
 func (r *reader) ociReference(field string, id manifests.ID, spec ociSpec) (source.OCIReference, error) {
 	if spec.Verify != nil {
 		// Refloat cannot check signatures of cosign or notation, and does not read the source without that.
-		return source.OCIReference{}, r.unsupportedf(field, "names %s, whose spec.verify requires a signature, which only Flux can check: it is %w",
-			id, manifests.Unsupported)
+		return source.OCIReference{}, r.unsupportedf(field,
+			"names %s, whose spec.verify requires a signature, which only Flux can check: it is %w", id, manifests.Unsupported)
 	}
 	credentials, err := r.credentials(id, spec.SecretRef)
 	if err != nil {

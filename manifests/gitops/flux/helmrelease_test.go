@@ -205,7 +205,8 @@ func TestFaultsOfPostRenderers(t *testing.T) {
 		e.Charts = &charts{chart: &Chart{Objects: []manifests.Object{{Unstructured: u, Origin: manifests.Origin{File: "chart/t.yaml", Line: 3}}}}}
 		_, err := expand(t, e, hr(chartTemplate, "postRenderers: [{kustomize: {patches: [{target: {kind: ConfigMap}, patch: '["+patch+"]'}]}}]")+repository)
 		var input *manifests.Problem
-		if err == nil || !strings.HasPrefix(err.Error(), "s/k.yaml:1: HelmRelease flux-system/app: "+want) || errors.As(err, &input) {
+		if err == nil || !strings.HasPrefix(err.Error(), "s/k.yaml:1: HelmRelease flux-system/app: "+want) ||
+			!errors.As(err, &input) || input.File != "s/k.yaml" || errors.As(input.Err, &input) {
 			t.Errorf("%s: %v, want %q and no place but that of the HelmRelease", patch, err, want)
 		}
 	}

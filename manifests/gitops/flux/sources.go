@@ -84,7 +84,8 @@ func (e *Expander) gitRepository(ctx context.Context, r *reader, field string, i
 	var err error
 	if e.isOwn(r, o, spec) {
 		if spec.Verify != nil && len(e.Snapshot.SignedBy) == 0 {
-			r.warnf("%s requires signatures of this repository (spec.verify), but Refloat did not check any: set spec.source.verify of a RecoveryPlan", id)
+			r.warnf("%s requires signatures of this repository (spec.verify), but Refloat did not check any: "+
+				"set spec.source.verify of a RecoveryPlan", id)
 		}
 		t, err = e.own(r, spec, id)
 	} else {

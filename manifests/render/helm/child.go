@@ -100,7 +100,8 @@ func (t task) run() answer {
 // stopped returns the error for a rendering that did not finish.
 func (j *job) stopped(cause error) error {
 	exceeded := func(format string, args ...any) error {
-		return &TemplateError{Chart: j.Chart.String(), Message: fmt.Sprintf(format, args...) + ": " + chart.ErrLimit.Error(), cause: chart.ErrLimit}
+		message := fmt.Sprintf(format, args...) + ": " + chart.ErrLimit.Error()
+		return &TemplateError{Chart: j.Chart.String(), Message: message, cause: chart.ErrLimit}
 	}
 	switch {
 	case errors.Is(cause, subprocess.ErrCPU):

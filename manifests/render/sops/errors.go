@@ -36,7 +36,8 @@ func (e *MissingKeyError) Error() string {
 		}
 		b.WriteString(": " + subject + " encrypted only for " + List(e.Unsupported) +
 			", which is not supported: " +
-			"add an age or OpenPGP recipient (sops updatekeys), and the Secret with its key to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
+			"add an age or OpenPGP recipient (sops updatekeys), " +
+			"and the Secret with its key to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	}
 	if len(e.Notes) > 0 {
 		b.WriteString(" (" + List(e.Notes) + ")")

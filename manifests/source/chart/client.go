@@ -111,7 +111,8 @@ func (r *address) status(code int, given bool) error {
 		if a := r.ref.Auth; given && (a.Username != "" || a.Password != "" || a.BearerToken != "") {
 			return r.unreachable(manifests.Denied, status+": check the credentials")
 		}
-		return r.unreachable(manifests.Denied, status+": credentials are required: add their Secret to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
+		return r.unreachable(manifests.Denied, status+": credentials are required: "+
+			"add their Secret to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	case code == http.StatusNotFound, code == http.StatusGone:
 		return errNotThere
 	}

@@ -24,7 +24,9 @@ import (
 	apiregistration "k8s.io/kube-aggregator/pkg/apis/apiregistration/install"
 	"k8s.io/kube-aggregator/pkg/registry/apiservice"
 	"k8s.io/kubernetes/pkg/api/legacyscheme"
+	coreservice "k8s.io/kubernetes/pkg/api/service"
 	"k8s.io/kubernetes/pkg/apis/core"
+	"k8s.io/kubernetes/pkg/capabilities"
 
 	// These packages register the API groups in legacyscheme.
 	_ "k8s.io/kubernetes/pkg/apis/admissionregistration/install"
@@ -176,6 +178,7 @@ func Create(ctx context.Context, r validate.Request) (validate.Answer, error) {
 	if strategy == nil {
 		return validate.Answer{}, nil
 	}
+	capabilities.Setup(true, 0) // --allow-privileged, which is off by default but which every distribution sets
 	defer emulate(r.Release)()
 	err := create(ctx, r, strategy)
 	var status apierrors.APIStatus
@@ -202,8 +205,8 @@ func create(ctx context.Context, r validate.Request, strategy rest.RESTCreateStr
 	if metadata.GetName() == "" && metadata.GetGenerateName() != "" {
 		metadata.SetName(strategy.GenerateName(metadata.GetGenerateName()))
 	}
-	if s, ok := object.(*core.Service); ok && s.Spec.ClusterIP != "" && len(s.Spec.ClusterIPs) == 0 {
-		s.Spec.ClusterIPs = []string{s.Spec.ClusterIP} // the API server does this when it assigns addresses
+	if s, ok := object.(*core.Service); ok {
+		allocate(s)
 	}
 	ctx = klog.NewContext(ctx, logr.Discard()) // the validation code can log values
 	ctx = request.WithNamespace(ctx, metadata.GetNamespace())
@@ -216,4 +219,14 @@ func create(ctx context.Context, r validate.Request, strategy rest.RESTCreateStr
 		Namespace:         metadata.GetNamespace(),
 	})
 	return rest.BeforeCreate(strategy, ctx, object)
+}
+
+// allocate sets the fields that the API server assigns to a Service before it validates it.
+func allocate(s *core.Service) {
+	if s.Spec.ClusterIP != "" && len(s.Spec.ClusterIPs) == 0 {
+		s.Spec.ClusterIPs = []string{s.Spec.ClusterIP}
+	}
+	if coreservice.NeedsHealthCheck(s) {
+		s.Spec.HealthCheckNodePort = cmp.Or(s.Spec.HealthCheckNodePort, 30000)
+	}
 }

@@ -7,27 +7,32 @@ reclaimPolicy: Retain
 apiVersion: v1
 kind: PersistentVolume
 metadata: {name: exported}
-spec: {storageClassName: keep, claimRef: {namespace: default, name: reserved, uid: 11111111-2222-3333-4444-555555555555}}
+spec:
+  storageClassName: keep
+  accessModes: [ReadWriteOnce]
+  capacity: {storage: 1Gi}
+  csi: {driver: ebs.csi.aws.com, volumeHandle: vol-1}
+  claimRef: {namespace: default, name: reserved, uid: 11111111-2222-3333-4444-555555555555}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: reserved, namespace: default}
-spec: {}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: retained, namespace: default}
-spec: {}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: cache, namespace: default, annotations: {refloat.dev/disposable: a cache}}
-spec: {}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: bound, namespace: default}
-spec: {volumeName: pvc-11111111-2222-3333-4444-555555555555}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: pvc-11111111-2222-3333-4444-555555555555}
 ---
 apiVersion: v1
 kind: ServiceAccount
