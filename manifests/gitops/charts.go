@@ -72,6 +72,7 @@ func newCharts(o Options, screen *screening) *Charts {
 	hasSecrets := slices.ContainsFunc(o.BootstrapSecrets, func(s BootstrapSecret) bool { return len(s.Data) > 0 })
 	if o.CacheOutput && !hasSecrets {
 		c.engine.CacheDir = o.Sources.ChartCacheDir
+		c.engine.KeepsGenerated = o.Mode == Lint
 	}
 	return c
 }
@@ -126,6 +127,9 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 		return nil, err
 	}
 	out := rendered(r, found, result)
+	if c.options.Mode == Lint {
+		out.Summary = nil // so that no release is packed, which only a run needs
+	}
 	if noDefaults != nil && len(r.ValuesFiles) > 0 {
 		out.Warnings = append(out.Warnings, manifests.Problemf(manifests.FluxWillFail, manifests.Origin{File: cmp.Or(found.Dir, found.String())},
 			"Flux will fail to apply valuesFiles, because the chart has no values.yaml: add an empty one"))

@@ -1,16 +1,13 @@
 package lint
 
 import (
-	"encoding/json"
 	"fmt"
 	"strings"
 
-	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
-	"github.com/refloat-dev/refloat/manifests/packed"
 )
 
 // invalidObjects reports Input.Invalid. The values that a definition takes from a Secret are unknown without its key.
@@ -87,7 +84,7 @@ const (
 func sizes(c *checker) {
 	clientSide := len(c.OfKind(index.Application, index.ApplicationSet)) > 0
 	for _, it := range c.Items {
-		size := encodedSize(it)
+		size := encodedSize(it.Raw)
 		switch {
 		case size > etcdBytes:
 			c.report(it, finding{rule: "object-too-large", message: fmt.Sprintf(
@@ -99,19 +96,23 @@ func sizes(c *checker) {
 	}
 }
 
-// encodedSizes is by content, so the plans of a fleet share it.
-var encodedSizes = memo.New[packed.Digest]("sizes", 4<<20, func(int, bool) int { return 200 })
-
-// encodedSize returns the size of an object as JSON; 0 if it cannot be encoded.
-func encodedSize(it *item) int {
-	digest := packed.DigestOf(it.Unstructured)
-	size, found := encodedSizes.Get(digest)
-	if !found {
-		text, _ := json.Marshal(it.Raw)
-		size = len(text)
-		encodedSizes.Add(digest, size)
+// encodedSize returns the size of a value as JSON, apart from rare escapes. Encoding large CRDs would take most of lint's time.
+func encodedSize(value any) (size int) {
+	switch v := value.(type) {
+	case string:
+		return len(`""`) + len(v) + strings.Count(v, "\n") + strings.Count(v, `"`) + strings.Count(v, `\`)
+	case map[string]any:
+		for key, field := range v {
+			size += len(`"":,`) + len(key) + encodedSize(field)
+		}
+	case []any:
+		for _, element := range v {
+			size += len(",") + encodedSize(element)
+		}
+	default:
+		return len(fmt.Sprint(v))
 	}
-	return size
+	return size + 1 // two brackets, and no last comma
 }
 
 // jobs reports Jobs with a TTL. They cannot be verified after they are deleted.

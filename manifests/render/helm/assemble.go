@@ -18,43 +18,59 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
-// result decodes both runs of the templates, and compares them.
+// decode parses the output of both runs of the templates. It calls none of the functions of the request.
+func (j *job) decode(ctx context.Context, o *outcome) (err error) {
+	o.result = &Result{Warnings: manifests.Warnings(o.Warnings...), Asked: o.Asked, ReadsClock: o.Clock, Chart: o.Summary}
+	if o.definitions, err = j.definitions(o.CRDs, o.result); err != nil {
+		return err
+	}
+	if o.objects, err = j.objects(ctx, o.Templates, o.result); err != nil {
+		return err
+	}
+	if o.laterObjects, err = j.objects(ctx, o.later, &Result{}); err != nil {
+		return fmt.Errorf("%s cannot be rendered a second time: %w", j.Chart, err)
+	}
+	return nil
+}
+
+// result assembles both runs of the templates, and compares them.
 func (j *job) result(ctx context.Context, o outcome) (*Result, error) {
 	if o.err != nil {
 		return nil, o.err
 	}
-	result := &Result{Warnings: manifests.Warnings(o.Warnings...), Asked: o.Asked, ReadsClock: o.Clock, Chart: o.Summary}
-	definitions, err := j.definitions(o.CRDs, result)
-	if err != nil {
-		return nil, err
-	}
-	if err := j.assemble(ctx, o.Templates, definitions, result); err != nil || o.later == nil {
+	result := o.result
+	if err := j.assemble(ctx, o.objects, o.definitions, result); err != nil || o.later == nil {
 		return result, err
 	}
 	second := &Result{}
-	if err := j.assemble(ctx, o.later.Templates, definitions, second); err != nil {
+	if err := j.assemble(ctx, o.laterObjects, o.definitions, second); err != nil {
 		return nil, fmt.Errorf("%s cannot be rendered a second time: %w", j.Chart, err)
 	}
 	result.NonDeterministic = Differences(result.Objects[result.Definitions:], second.Objects[second.Definitions:])
 	return result, nil
 }
 
-// assemble decodes the output of the templates, and adds its objects to the result.
-func (j *job) assemble(ctx context.Context, templates map[string]string, definitions []manifests.Object, result *Result) error {
+// objects parses the output of the templates, and adds its warnings to the result.
+func (j *job) objects(ctx context.Context, templates map[string]string, result *Result) ([]manifests.Object, error) {
 	var all []manifests.Object
 	for name, text := range sortedmap.All(templates) {
 		if ctx.Err() != nil {
-			return j.stopped(context.Cause(ctx))
+			return nil, j.stopped(context.Cause(ctx))
 		}
 		if strings.HasSuffix(name, "NOTES.txt") || strings.TrimSpace(text) == "" {
 			continue
 		}
 		objects, err := j.documents(j.where(name), text, result)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		all = append(all, objects...)
 	}
+	return all, nil
+}
+
+// assemble adds the objects of the templates to the result.
+func (j *job) assemble(ctx context.Context, all, definitions []manifests.Object, result *Result) error {
 	all, err := j.postRendered(ctx, all, result)
 	if err != nil {
 		return err
@@ -108,19 +124,24 @@ func (j *job) definitions(crds []helmchart.CRD, result *Result) ([]manifests.Obj
 	return all, nil
 }
 
-// marker matches the start of a document. Helm also accepts text directly after ---.
-var marker = regexp.MustCompile(`(?m)^---([^\s-])`)
-
-// firstIndent matches the indentation of the first line of a document, which Helm removes.
-var firstIndent = regexp.MustCompile(`(\A(?:\s*\n)?|(?m:^---)\s*\n)[ \t]+`)
+// These begin with fixed text or at the start, so that a search need not look at each byte of a large output.
+var (
+	// marker matches the start of a document. Helm also accepts text directly after ---.
+	marker = regexp.MustCompile(`\n---([^\s-])`)
+	// These match the indentation of the first line of a document, which Helm removes.
+	firstIndent = regexp.MustCompile(`\A(\s*\n)[ \t]+`)
+	laterIndent = regexp.MustCompile(`(\n---\s*\n)[ \t]+`)
+)
 
 // documents decodes the output of one template. Its line numbers are not those of the template, so
 // only errors contain them, with an explanation.
 func (j *job) documents(file, text string, result *Result) ([]manifests.Object, error) {
-	text = marker.ReplaceAllString(text, "--- $1")
+	text = marker.ReplaceAllString("\n"+text, "\n--- $1")
 	if j.Flux != "" {
+		text = laterIndent.ReplaceAllString(text, "$1")
 		text = firstIndent.ReplaceAllString(text, "$1")
 	}
+	text = text[1:]
 	if j.Command {
 		text = render.Terminated(text)
 	}

@@ -27,6 +27,9 @@ type task struct {
 	Now     time.Time
 	// Existing is as in job.
 	Existing map[manifests.ID][]byte
+
+	// key is from keyOf. The child does not get it.
+	key string
 }
 
 // answer has the output of the engine, and at most one error. After an error, the output has only Missed and Asked.
@@ -49,7 +52,9 @@ func (j *job) task() (task, error) {
 	r := j.Request
 	r.Values, r.Redact = nil, nil
 	r.Namespaced, r.PostRender, r.Lookup, r.Now = nil, nil, nil, nil
-	return task{Request: r, Limits: j.limits, Values: values, Now: j.Now(), Existing: j.existing}, nil
+	t := task{Request: r, Limits: j.limits, Values: values, Now: j.Now(), Existing: j.existing}
+	t.key = keyOf(t)
+	return t, nil
 }
 
 // inChild runs the templates in a child process.

@@ -37,7 +37,7 @@ func said(t *testing.T, e *Engine, req Request) (string, *Result) {
 func needsNoTemplates(t *testing.T, e *Engine, req Request) bool {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	return e.outcomeOf(ctx, newJob(req)).err == nil
+	return e.outcomeOf(ctx, newJob(req)).Summary != nil
 }
 
 func TestNoStoredOutputIsStale(t *testing.T) {
@@ -84,6 +84,19 @@ func TestOutputThatIsNotStored(t *testing.T) {
 		if files, _ := os.ReadDir(e.CacheDir); len(files) > 0 {
 			t.Errorf("%s: the cache has %v", pipeline, files)
 		}
+	}
+}
+
+// A password that lint has stored must not reach a command that prints it.
+func TestGeneratedOutputIsOnlyForLint(t *testing.T) {
+	dir, req := t.TempDir(), printing(t, "randAlphaNum 20")
+	first, _ := said(t, &Engine{CacheDir: dir, KeepsGenerated: true}, req)
+	second, result := said(t, &Engine{CacheDir: dir, KeepsGenerated: true}, req)
+	if second != first || len(result.NonDeterministic) != 1 {
+		t.Errorf("the chart says %q and then %q, with the differences %v", first, second, result.NonDeterministic)
+	}
+	if other, _ := said(t, &Engine{CacheDir: dir}, req); other == first {
+		t.Error("the stored password was used again")
 	}
 }
 
