@@ -84,6 +84,9 @@ const (
 // copies is the pool of all functions that run in a copy of this program.
 var copies = newPool(mostParallel)
 
+// StopIdle frees the memory of the copies of this program that wait for a call. A later call starts a new one.
+func StopIdle() { copies.stopAll() }
+
 // version must be the same in the parent and the child, because their messages can change in any release.
 var version = release.Version()
 

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/imagemirror"
+	"github.com/refloat-dev/refloat/internal/subprocess"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/check/validate"
@@ -86,6 +87,7 @@ func (l Linter) Check(ctx context.Context, snapshot *git.Snapshot, paths []strin
 	}
 	out.Objects = in.Objects
 	if out.Expanded != nil {
+		subprocess.StopIdle() // the helper needs their memory
 		objects := manifests.Optional(in.Objects, options.Optional)
 		in.Invalid, err = validate.Offline(ctx, objects, validate.Options{Release: in.Release, Confidential: out.Expanded.Confidential})
 		if err != nil {

@@ -25,8 +25,9 @@ type task struct {
 	Limits  limits
 	Values  subprocess.Value
 	Now     time.Time
-	// Existing is as in job.
+	// Existing and Second are as in job.
 	Existing map[manifests.ID][]byte
+	Second   bool
 
 	// key is from keyOf. The child does not get it.
 	key string
@@ -80,7 +81,7 @@ func (j *job) inChild(ctx context.Context, t task) (output, error) {
 
 // run is the side of the child process.
 func (t task) run() answer {
-	j := &job{Request: t.Request, existing: t.Existing}
+	j := &job{Request: t.Request, existing: t.Existing, second: t.Second}
 	j.limits = t.Limits
 	j.Values, _ = t.Values.Unpack().(map[string]any)
 	a := answer{Output: output{Asked: Asked{Given: j.APIVersions}}}

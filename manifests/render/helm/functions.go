@@ -3,10 +3,13 @@ package helm
 import (
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"text/template"
 	"time"
+
+	"github.com/Masterminds/sprig/v3"
 
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -33,6 +36,19 @@ func (o *observations) functions(now time.Time) template.FuncMap {
 			return now
 		},
 	}
+}
+
+// quickCertificates returns the functions that create certificates, with ECDSA keys. A second run only has to differ from
+// the first, and an RSA key takes as long as all templates of a large chart.
+func quickCertificates() template.FuncMap {
+	all, quick := sprig.GenericFuncMap(), template.FuncMap{}
+	newKey, _ := all["genPrivateKey"].(func(string) string)
+	for _, name := range []string{"genCA", "genSelfSignedCert", "genSignedCert"} { // their types are not exported
+		quick[name] = reflect.MakeFunc(reflect.TypeOf(all[name]), func(args []reflect.Value) []reflect.Value {
+			return reflect.ValueOf(all[name+"WithKey"]).Call(append(args, reflect.ValueOf(newKey("ecdsa"))))
+		}).Interface()
+	}
+	return quick
 }
 
 // observations record what a chart requested besides its values.

@@ -101,7 +101,7 @@ func (e *Engine) output(ctx context.Context, j *job, t task) (o outcome) {
 	if o.output, o.err = j.inChild(ctx, t); o.err != nil {
 		return o
 	}
-	t.Now = t.Now.Add(later)
+	t.Now, t.Second = t.Now.Add(later), true
 	second, err := j.inChild(ctx, t)
 	if err != nil {
 		o.err = fmt.Errorf("%s cannot be rendered a second time: %w", j.Chart, err)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -83,6 +84,17 @@ func TestOutputThatIsNotStored(t *testing.T) {
 		said(t, e, printing(t, pipeline))
 		if files, _ := os.ReadDir(e.CacheDir); len(files) > 0 {
 			t.Errorf("%s: the cache has %v", pipeline, files)
+		}
+	}
+}
+
+func TestCertificatesAreRSAAndDiffer(t *testing.T) {
+	for _, pipeline := range []string{
+		`(genCA "a" 1).Key`, `(genSelfSignedCert "a" nil (list "a") 1).Key`, `(genSignedCert "a" (list "10.0.0.1") nil 1 (genCA "a" 1)).Key`,
+	} {
+		key, result := said(t, &Engine{}, printing(t, pipeline))
+		if !strings.Contains(key, "RSA PRIVATE") || len(result.NonDeterministic) != 1 {
+			t.Errorf("%s gives %.30q, with the differences %v", pipeline, key, result.NonDeterministic)
 		}
 	}
 }

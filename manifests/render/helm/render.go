@@ -143,6 +143,8 @@ type job struct {
 	hidden text.Secrets
 	// existing has what lookup finds, as JSON.
 	existing map[manifests.ID][]byte
+	// second is true in the child that runs the templates only to compare their output.
+	second bool
 }
 
 // longestName is Helm's limit for release names.
@@ -232,6 +234,9 @@ func (j *job) templates(now time.Time, out *output) error {
 	e := engine.Engine{CustomTemplateFuncs: observed.functions(now)}
 	if !j.Helm3 && !j.NoDurations {
 		maps.Copy(e.CustomTemplateFuncs, durations())
+	}
+	if j.second {
+		maps.Copy(e.CustomTemplateFuncs, quickCertificates())
 	}
 	out.Templates, err = e.Render(c, merged)
 	out.Missed = observed.missed // also after an error, because a chart can fail without them
