@@ -86,7 +86,8 @@ func (u *unpacker) archive(data []byte, at string, depth int) ([]File, error) {
 		if u.files++; u.files > u.limits.Files {
 			return nil, fmt.Errorf("it contains more than %d files: %w", u.limits.Files, ErrLimit)
 		}
-		more, err := u.add(File{path.Join(at, f.Name), f.Data}, depth)
+		data := bytes.Clone(f.Data) // Helm's buffer can be twice as large, and the chart stays in memory
+		more, err := u.add(File{path.Join(at, f.Name), data}, depth)
 		if err != nil {
 			return nil, err
 		}
