@@ -2,7 +2,9 @@ package gitops
 
 import (
 	"bytes"
+	"encoding/json"
 	"strings"
+	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
@@ -13,7 +15,10 @@ import (
 
 // Closed is a decrypter that decrypts nothing. The lint rules only need names and keys, which
 // SOPS does not encrypt.
-type Closed struct{}
+type Closed struct {
+	// stripped is set when File has removed values. It may be nil.
+	stripped *atomic.Bool
+}
 
 // Decrypter implements flux.Decryption.
 func (c Closed) Decrypter(string, map[string][]byte) (render.Decrypter, error) { return c, nil }
@@ -28,14 +33,21 @@ func (Closed) Object(u *unstructured.Unstructured) (bool, error) {
 
 // File removes encrypted values from a patch or from the values of a chart, because they would
 // be invalid there.
-func (Closed) File(_ string, content []byte) ([]byte, bool, error) {
+func (c Closed) File(_ string, content []byte) ([]byte, bool, error) {
 	var patch map[string]any
 	if !bytes.Contains(content, []byte(render.Ciphertext)) || yaml.Unmarshal(content, &patch) != nil || patch["sops"] == nil {
 		return content, false, nil
 	}
 	delete(patch, "sops")
 	readable(patch)
-	plain, err := yaml.Marshal(patch)
+	if c.stripped != nil {
+		c.stripped.Store(true)
+	}
+	marshal := yaml.Marshal
+	if json.Valid(content) { // such as the file of a pull Secret
+		marshal = json.Marshal
+	}
+	plain, err := marshal(patch)
 	return plain, err == nil, err
 }
 

@@ -201,6 +201,8 @@ type Result struct {
 	// Confidential contains the values of the Secrets in the manifests, the bootstrap Secrets
 	// and encrypted files.
 	Confidential *redact.Texts
+	// Stripped is true if mode Lint has left out the encrypted values of a file, such as a patch.
+	Stripped bool
 	// Screened are the repositories that Options.Screen allowed, if there were Secrets to protect.
 	Screened []string
 	// Private is the part of them that a reader of the repository cannot see.
@@ -233,8 +235,9 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	if o.Mode == Sandbox {
 		o.Decrypt, o.Decryption = placeholders{}, placeholders{}
 	}
+	closed := Closed{stripped: &atomic.Bool{}}
 	if o.Mode == Lint {
-		o.Decrypt, o.Decryption = Closed{}, Closed{}
+		o.Decrypt, o.Decryption = closed, closed
 	}
 	if o.Decrypt == nil {
 		o.Decrypt = withKeysOf(o.BootstrapSecrets)
@@ -282,7 +285,7 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	if err != nil {
 		return nil, hidden.ScrubError(err)
 	}
-	result.Frozen, result.Confidential = charts.Frozen(), opened
+	result.Frozen, result.Confidential, result.Stripped = charts.Frozen(), opened, closed.stripped.Load()
 	result.Screened, result.Inputs, result.Serial = screen.allowed(), o.Inputs, expansions.Add(1)
 	result.Handovers = d.handovers(result.Objects, charts)
 	result.hide(hidden)

@@ -31,18 +31,11 @@ func (r *argoRenderer) repository() source.Repository {
 	return r.options.Repository.With(r.tool.snapshot.URL)
 }
 
-// hasAddress reports whether an address of the repository on a server is known.
-func (r *argoRenderer) hasAddress() bool {
-	return slices.ContainsFunc(r.repository().URLs, func(address string) bool {
-		return strings.Contains(address, ":") && !strings.HasPrefix(address, "file://") && !filepath.IsAbs(address)
-	})
-}
-
 // adopt guesses the address of a local directory that has none. If the definitions name only one
 // repository, and the directory contains all paths that they name in it, then that address means
 // the directory. The decision is permanent.
 func (t *argoTool) adopt(s *state) {
-	if len(t.adopted) > 0 || t.renderer.hasAddress() {
+	if len(t.adopted) > 0 || t.renderer.repository().OnServer() {
 		return
 	}
 	named := map[string]*namedRepository{}

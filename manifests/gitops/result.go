@@ -146,6 +146,7 @@ func digest(r *Result) (string, error) {
 		}
 	}
 	for _, p := range source.Charts(r.Pins) {
+		// Runs and recovery points keep the digest, so the names and the order of these fields must not change.
 		c := struct{ Repository, Name, Requested, Version, Digest, Manifest string }{p.URL, p.Chart, p.Requested, p.Version, p.Digest, p.Revision}
 		if err := encoder.Encode(c); err != nil {
 			return "", err

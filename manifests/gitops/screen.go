@@ -91,10 +91,12 @@ func (s *screening) inRepository(text string) (found bool) {
 	return found
 }
 
-// allowed returns the repositories that passed the check.
+// allowed returns the repositories that passed the check, sorted.
 func (s *screening) allowed() []string {
 	if s == nil {
 		return nil
 	}
-	return s.asked
+	s.mu.Lock() // downloads that were started in advance may still ask
+	defer s.mu.Unlock()
+	return slices.Sorted(slices.Values(s.asked))
 }

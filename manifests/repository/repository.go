@@ -18,7 +18,8 @@ import (
 
 // Options are optional.
 type Options struct {
-	// URL is the address by which Flux or Argo CD reads the repository.
+	// URL is the address by which Flux or Argo CD reads the repository. What they read from there comes from the given
+	// files, whichever revision they name.
 	URL string
 	// KubernetesVersion is what charts see, such as v1.36.3.
 	KubernetesVersion string
@@ -54,11 +55,15 @@ func Render(ctx context.Context, files fs.FS, paths []string, o Options) (*Resul
 		}
 	}
 	result := &Result{Objects: expanded.Objects, Units: expanded.Units}
-	for i, p := range slices.Concat(expanded.Faults, expanded.Skipped, expanded.Warnings) {
-		p.Severity = manifests.Warning
-		if i < len(expanded.Faults) && !p.Unchecked() {
-			p.Severity = manifests.Error
+	for _, p := range expanded.Faults {
+		p.Severity = manifests.Error
+		if p.Unchecked() {
+			p.Severity = manifests.Warning
 		}
+		result.Problems = append(result.Problems, p)
+	}
+	for _, p := range slices.Concat(expanded.Skipped, expanded.Warnings) {
+		p.Severity = manifests.Warning
 		result.Problems = append(result.Problems, p)
 	}
 	return result, nil

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/url"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -34,6 +35,13 @@ func (r Repository) With(url string) Repository {
 	return r
 }
 
+// OnServer reports whether an address of the repository on a server is known.
+func (r Repository) OnServer() bool {
+	return slices.ContainsFunc(r.URLs, func(address string) bool {
+		return strings.Contains(address, ":") && !strings.HasPrefix(address, "file://") && !filepath.IsAbs(address)
+	})
+}
+
 // Has reports whether an address is one of those of the repository, in any spelling.
 func (r Repository) Has(address string) bool {
 	return slices.ContainsFunc(r.URLs, func(url string) bool { return url != "" && CanonicalURL(url) == CanonicalURL(address) })
@@ -56,11 +64,13 @@ func CanonicalURL(s string) string {
 	}
 	p := strings.TrimSuffix(strings.TrimSuffix(path.Clean("/"+u.Path), "/"), ".git")
 	port := u.Port()
-	if port == map[string]string{"https": "443", "http": "80", "ssh": "22"}[u.Scheme] {
+	if port == defaultPorts[u.Scheme] {
 		port = ""
 	}
 	return strings.ToLower(u.Hostname()) + ":" + port + p
 }
+
+var defaultPorts = map[string]string{"https": "443", "http": "80", "ssh": "22"}
 
 // AsURL converts user@host:path to a URL, and adds oci:// to registries, which Argo CD writes
 // without it.
@@ -85,7 +95,7 @@ func SameServer(a, b string) bool {
 		return false
 	}
 	port := func(u *url.URL) string {
-		return cmp.Or(u.Port(), map[string]string{"https": "443", "http": "80", "ssh": "22"}[u.Scheme])
+		return cmp.Or(u.Port(), defaultPorts[u.Scheme])
 	}
 	return x.Scheme == y.Scheme && strings.EqualFold(x.Hostname(), y.Hostname()) && port(x) == port(y)
 }

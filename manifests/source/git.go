@@ -199,7 +199,10 @@ func alternatives(q GitRequest) []git.Options {
 	switch word := q.Revision; {
 	case q.Commit != "" && q.Verify != nil && q.Verify.Mode != git.VerifyCommit:
 		// The signature of a tag covers the commit only if the tag is read.
-		return []git.Options{{Commit: q.Commit, Tag: q.Tag, SemVer: unless(q.Tag, q.SemVer)}}
+		if q.Tag != "" {
+			return []git.Options{{Commit: q.Commit, Tag: q.Tag}}
+		}
+		return []git.Options{{Commit: q.Commit, SemVer: q.SemVer}}
 	case q.Commit != "":
 		return []git.Options{{Commit: q.Commit}}
 	case q.Name != "":
@@ -223,13 +226,6 @@ func alternatives(q GitRequest) []git.Options {
 	default:
 		return []git.Options{{Branch: word}, {Tag: word}}
 	}
-}
-
-func unless(given, text string) string {
-	if given != "" {
-		return ""
-	}
-	return text
 }
 
 // named parses a full reference name. The name of a tag may end in ^{}, which means its commit.

@@ -89,6 +89,7 @@ func (l Linter) Check(ctx context.Context, snapshot *git.Snapshot, paths []strin
 	if out.Expanded != nil {
 		subprocess.StopIdle() // the helper needs their memory
 		objects := manifests.Optional(in.Objects, options.Optional)
+		in.Stripped = out.Expanded.Stripped
 		in.Invalid, err = validate.Offline(ctx, objects, validate.Options{Release: in.Release, Confidential: out.Expanded.Confidential})
 		if err != nil {
 			in.Faults = append(in.Faults, unvalidated(ctx, err))

@@ -170,6 +170,9 @@ func (v values) caveat(u Use) string {
 	return ""
 }
 
+// UnreadInputs returns a function that tells which object with unknown values a unit depends on, if any.
+func UnreadInputs(in Input) func(unit string) (manifests.ID, bool) { return valuesOf(in).unreadInput }
+
 // unreadInput returns an object with unknown values that a unit, or a unit above it, depends on.
 func (v values) unreadInput(unit string) (manifests.ID, bool) {
 	for range len(v.definitions) { // a unit can contain its own definition

@@ -40,6 +40,8 @@ type Input struct {
 	Unread []manifests.Problem
 	// Invalid are the objects that an API server would refuse, from validate.Offline.
 	Invalid []manifests.Problem
+	// Stripped is as in gitops.Result.
+	Stripped bool
 	// Empty are definitions that were expanded to no object.
 	Empty []manifests.Object
 	// Ignore is as in Report.Ignore.

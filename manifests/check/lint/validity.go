@@ -5,19 +5,19 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
-// invalidObjects reports Input.Invalid. The values that a definition takes from a Secret are unknown without its key.
+// invalidObjects reports Input.Invalid. Without keys, a rendering lacks the values that are encrypted or in a Secret.
 func invalidObjects(c *checker) {
-	lacksValues := len(c.in.OpaqueSecrets) > 0 || Encrypted(c.in.Objects) != ""
+	unreadInput := images.UnreadInputs(images.Input{Objects: c.in.Objects, Units: c.in.Units, OpaqueSecrets: c.in.OpaqueSecrets})
 	for _, p := range c.in.Invalid {
 		f := finding{rule: p.Rule, severity: p.Severity, message: strings.ReplaceAll(p.Message, "{}", "{ }")}
-		if lacksValues && c.units[p.Origin.Unit].Definition != (manifests.ID{}) {
+		if _, unread := unreadInput(p.Origin.Unit); unread || c.in.Stripped {
 			f.severity = Warning
-			f.message += "; the cause may be a value from a Secret, which is unknown here"
+			f.message += "; the cause may be a secret value, which is unknown here"
 		}
 		c.report(c.itemOf(p), f)
 	}

@@ -22,7 +22,7 @@ const Function = "create"
 // Request asks whether an API server would accept a new object.
 type Request struct {
 	Of cluster.Resource
-	// Release is the minor version whose feature gates apply, such as 1.34. Empty means builtin.Release.
+	// Release is the minor version whose feature gates apply, such as 1.34.
 	Release string
 	// Body is the object as JSON.
 	Body []byte
@@ -30,17 +30,13 @@ type Request struct {
 
 // Answer has no status if the API server would accept the object.
 type Answer struct {
-	// Supported is false if the kind cannot be validated.
+	// Supported is false if the kind cannot be validated, or the object has a field or version that the code does not know.
 	Supported bool
 	Status    *metav1.Status
 }
 
 // local validates objects without a cluster, in refloat-helper.
-type local struct {
-	Options
-	// emulated is as Request.Release.
-	emulated string
-}
+type local struct{ Options }
 
 // gapOf returns an error of refloat-helper as a gap, unless the rehearsal must be tried again.
 func gapOf(ctx context.Context, err error) (verdict, error) {
@@ -50,39 +46,48 @@ func gapOf(ctx context.Context, err error) (verdict, error) {
 	return verdict{gap: err.Error()}, nil
 }
 
-// check validates an object of a built-in kind. It returns false if that is not possible.
+// check validates an object of a built-in kind. It returns false if the object passed, but that proves too little: the
+// kind cannot be validated, or the new cluster does not have the release of the code.
 func (l local) check(ctx context.Context, o manifests.Object) (verdict, bool, error) {
 	if o.GroupKind() == index.CRD {
 		v, err := l.checkDefinition(ctx, o)
 		return v, true, err
 	}
-	if l.Release != "" {
-		return l.checkBuiltin(ctx, o, l.Release)
-	}
-	v, known, err := l.checkBuiltin(ctx, o, builtin.Release)
-	if v.refusal != "" {
-		v = verdict{
-			gap: fmt.Sprintf("the Kubernetes version of the new cluster is unknown, and %s refuses the object: %s", builtin.Release, v.refusal),
-		}
-	}
-	return v, known, err
-}
-
-// checkBuiltin validates an object of a built-in kind with the code of the API server. It
-// returns false if the kind is not supported or the cluster does not have the release of that
-// code.
-func (l local) checkBuiltin(ctx context.Context, o manifests.Object, release string) (v verdict, known bool, err error) {
-	gvk := o.GroupVersionKind()
-	if builtin.Lookup(gvk.GroupKind()) == nil || !sameRelease(builtin.Release, release) {
+	if builtin.Lookup(o.GroupKind()) == nil {
 		return verdict{}, false, nil
 	}
-	r := cluster.Builtin(gvk)
+	minor, supported := builtin.Minor(l.Release)
+	emulated := supported && !newer(l.Release)
+	release := builtin.Release
+	if emulated {
+		release = fmt.Sprint("1.", minor)
+	}
+	v, known, err := l.create(ctx, o, release)
+	if v.refusal == "" {
+		return v, known && sameRelease(builtin.Release, l.Release), err
+	}
+	if emulated {
+		return v, true, nil
+	}
+	// The release is unknown or newer. What the oldest one refuses too is a lasting rule.
+	if supported || l.Release == "" {
+		if oldest, _, err := l.create(ctx, o, fmt.Sprint("1.", builtin.Oldest)); oldest.refusal != "" || err != nil {
+			return v, true, err
+		}
+	}
+	return verdict{gap: fmt.Sprintf("Kubernetes %s refuses it, but the new cluster may have another release: %s", release, v.refusal)}, true, nil
+}
+
+// create validates an object with the code of builtin.Release, and the feature gates of a release. That is what
+// kube-apiserver --emulated-version does. It returns false if the object cannot be validated.
+func (l local) create(ctx context.Context, o manifests.Object, release string) (v verdict, known bool, err error) {
+	r := cluster.Builtin(o.GroupVersionKind())
 	body, err := cluster.Body(o.Unstructured, r)
 	if err != nil {
-		return verdict{refusal: serverMessage(err, gvk.GroupKind(), l.Confidential)}, true, nil
+		return verdict{refusal: serverMessage(err, o.GroupKind(), l.Confidential)}, true, nil
 	}
-	a, err := l.Memory.validate(body, func() (a Answer, err error) {
-		err = helper.Call(ctx, Function, Request{Of: r, Release: l.emulated, Body: body}, &a)
+	a, err := l.Memory.validate(append([]byte(release), body...), func() (a Answer, err error) {
+		err = helper.Call(ctx, Function, Request{Of: r, Release: release, Body: body}, &a)
 		return a, err
 	})
 	if err != nil {
@@ -90,8 +95,7 @@ func (l local) checkBuiltin(ctx context.Context, o manifests.Object, release str
 		return v, true, err
 	}
 	if a.Status != nil {
-		v.undecoded = a.Status.Reason == metav1.StatusReasonBadRequest
-		v.refusal = serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, gvk.GroupKind(), l.Confidential)
+		v.refusal = serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, o.GroupKind(), l.Confidential)
 	}
 	return v, a.Supported, nil
 }

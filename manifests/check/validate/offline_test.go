@@ -3,6 +3,7 @@ package validate_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -43,21 +44,30 @@ func TestOffline(t *testing.T) {
 		`rules: [{operations: [CREATE], apiGroups: [example.org], apiVersions: [v1], resources: [widgets]}]}]}` + "\n"
 	// The gate RelaxedServiceNameValidation is on by default from 1.36.
 	const digitFirst = `{apiVersion: v1, kind: Service, metadata: {name: 1st, namespace: shop}, spec: {ports: [{port: 80}]}}`
+	// StrictIPCIDRValidation is on by default from 1.36.
+	const hostBits = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a, namespace: shop}, ` +
+		`spec: {podSelector: {}, ingress: [{from: [{ipBlock: {cidr: 192.168.7.5/24}}]}]}}`
 	for name, c := range map[string]struct {
 		objects, release string
 		severity         manifests.Severity
 		says             string
 	}{
-		"valid":                         {objects: webWith("")},
-		"negative replicas":             {webWith("replicas: -1, "), "", manifests.Error, "Kubernetes " + builtin.Release + " refuses Deployment.apps shop/web: spec.replicas"},
-		"on an older release":           {webWith("replicas: -1, "), "v1.34.2", manifests.Error, "Kubernetes 1.34 refuses"},
-		"on a newer release":            {webWith("replicas: -1, "), "1.99", manifests.Warning, "Kubernetes " + builtin.Release + " refuses"},
-		"what the schemas report":       {objects: webWith("replicas: many, ")},
-		"allowed by a gate":             {objects: digitFirst, release: "1.36"},
-		"before that gate":              {digitFirst, "1.35", manifests.Error, "metadata.name"},
-		"against its CRD":               {widgets + widget, "", manifests.Error, "size"},
-		"without its CRD":               {objects: widget},
-		"a webhook may still change it": {objects: widgets + webhook + widget},
+		"valid":                            {objects: webWith("")},
+		"negative replicas":                {webWith("replicas: -1, "), "", manifests.Error, "refuses Deployment.apps shop/web: spec.replicas"},
+		"on an older release":              {webWith("replicas: -1, "), "v1.34.2", manifests.Error, "spec.replicas"},
+		"on the next release":              {webWith("replicas: -1, "), "1.37", manifests.Error, "spec.replicas"},
+		"on a distant release":             {webWith("replicas: -1, "), "1.99", manifests.Warning, "Kubernetes " + builtin.Release + " refuses it"},
+		"a new rule":                       {hostBits, "1.36", manifests.Error, "cidr"},
+		"before that rule":                 {objects: hostBits, release: "1.35"},
+		"a new rule on an unknown release": {hostBits, "", manifests.Warning, "may have another release"},
+		"no quantity":                      {strings.Replace(webWith(""), "image: web", "image: web, resources: {limits: {memory: 512MB}}", 1), "", manifests.Error, "quantities must match"},
+		"an unknown field":                 {objects: webWith("colour: red, ")},
+		"what the schemas report":          {objects: webWith("replicas: many, ")},
+		"allowed by a gate":                {objects: digitFirst, release: "1.36"},
+		"before that gate":                 {digitFirst, "1.35", manifests.Error, "metadata.name"},
+		"against its CRD":                  {widgets + widget, "", manifests.Error, "size"},
+		"without its CRD":                  {objects: widget},
+		"a webhook may still change it":    {widgets + webhook + widget, "", manifests.Warning, "unless a webhook"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			problems, err := validate.Offline(t.Context(), parsed(t, c.objects), validate.Options{Release: c.release})
@@ -83,5 +93,16 @@ func TestOfflineSaysThatItWasInterrupted(t *testing.T) {
 	cancel()
 	if _, err := validate.Offline(ctx, parsed(t, webWith("")), validate.Options{}); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v, want the error of the context", err)
+	}
+}
+
+// A rebuild that changes the release has no cluster for a dry run. Lint's own rules once caught such objects.
+func TestRehearsalWithoutAClusterOfTheRelease(t *testing.T) {
+	objects := parsed(t, strings.Replace(webWith(""), "{matchLabels: {app: web}}", "{matchLabels: {app: other}}", 1))
+	for minor := builtin.Oldest; minor <= builtin.Newest; minor++ {
+		r, err := validate.Rehearse(t.Context(), objects, validate.Options{Release: fmt.Sprintf("v1.%d.0", minor)})
+		if err != nil || len(r.Refusals) != 1 {
+			t.Errorf("1.%d: got %+v, %v; want one refusal", minor, r, err)
+		}
 	}
 }

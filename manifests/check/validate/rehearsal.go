@@ -74,8 +74,6 @@ type verdict struct {
 	refusal, gap string
 	// passing is true if the gap is temporary.
 	passing bool
-	// undecoded is true if the refusal is about an unknown field or a type.
-	undecoded bool
 }
 
 // aloneLimit limits the validation without a cluster. It does not shorten when a cluster was silent

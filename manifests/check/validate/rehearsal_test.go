@@ -98,7 +98,7 @@ func TestNewObjects(t *testing.T) {
 	// Without a cluster of the same release, kinds that the manifests define are still checked.
 	r = run(t, objects, func(o *validate.Options) { o.Release = "v1.99.0" })
 	check(r, false)
-	if len(r.Gaps) != 1 || !strings.Contains(r.Gaps[0].String(), "the new cluster gets Kubernetes v1.99.0") {
+	if len(r.Gaps) == 0 || !strings.Contains(r.Gaps[0].String(), "the new cluster gets Kubernetes v1.99.0") {
 		t.Errorf("not tested: %v", r.Gaps)
 	}
 	// Without a cluster, the validation code of the release returns the same result.

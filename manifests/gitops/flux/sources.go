@@ -110,7 +110,7 @@ func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
 	if dir != Bootstrap && len(r.state.List(sourceKind("GitRepository"))) > 1 {
 		return false
 	}
-	if len(e.Repository.URLs) > 0 {
+	if e.Repository.OnServer() {
 		r.warnf("GitRepository %s/%s (%s) is treated as this repository, although its URL is different",
 			o.GetNamespace(), o.GetName(), redact.URL(spec.URL))
 	}

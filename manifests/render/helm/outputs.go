@@ -23,7 +23,7 @@ type Engine struct {
 	// values, so leave it empty if those may be secret.
 	CacheDir string
 	// KeepsGenerated also stores output with generated values, such as passwords and dates. It is for callers that neither
-	// apply nor print them.
+	// apply the objects nor print their content.
 	KeepsGenerated bool
 
 	// started has a func() outcome for each task that Start has begun, until Render takes it.

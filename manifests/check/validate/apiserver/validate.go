@@ -89,7 +89,6 @@ import (
 	"k8s.io/kubernetes/pkg/registry/storage/volumeattributesclass"
 
 	"github.com/refloat-dev/refloat/manifests/check/validate"
-	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // strategies contains the code with which the API server of builtin.Release prepares and
@@ -162,15 +161,18 @@ var decoder = func() runtime.Decoder {
 // gates keeps the feature gates, which are global, from changing during a validation.
 var gates sync.Mutex
 
-// emulate sets the feature gates of a release, or of builtin.Release if it is empty, until the result is called.
+// emulate sets the feature gates of a release, until the result is called.
 func emulate(release string) (done func()) {
 	gates.Lock()
-	wanted, err := version.Parse(cmp.Or(release, builtin.Release))
+	wanted, err := version.Parse(release)
 	if err == nil && !wanted.EqualTo(feature.DefaultMutableFeatureGate.EmulationVersion()) {
 		_ = feature.DefaultMutableFeatureGate.SetEmulationVersion(wanted) // it fails only for gates that were set by hand
 	}
 	return gates.Unlock
 }
+
+// errUnknown is no refusal. Another release may have the field or version, and other checks know which one does.
+var errUnknown = errors.New("the code does not know a field or the version")
 
 // Create runs the steps of the API server for a new object, up to storing it.
 func Create(ctx context.Context, r validate.Request) (validate.Answer, error) {
@@ -181,6 +183,9 @@ func Create(ctx context.Context, r validate.Request) (validate.Answer, error) {
 	capabilities.Setup(true, 0) // --allow-privileged, which is off by default but which every distribution sets
 	defer emulate(r.Release)()
 	err := create(ctx, r, strategy)
+	if errors.Is(err, errUnknown) {
+		return validate.Answer{}, nil
+	}
 	var status apierrors.APIStatus
 	if errors.As(err, &status) {
 		s := status.Status()
@@ -191,6 +196,9 @@ func Create(ctx context.Context, r validate.Request) (validate.Answer, error) {
 
 func create(ctx context.Context, r validate.Request, strategy rest.RESTCreateStrategy) error {
 	object, _, err := decoder.Decode(r.Body, nil, nil)
+	if runtime.IsStrictDecodingError(err) || runtime.IsNotRegisteredError(err) {
+		return errUnknown
+	}
 	if err != nil {
 		return apierrors.NewBadRequest(err.Error())
 	}
