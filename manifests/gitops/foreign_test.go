@@ -2,7 +2,6 @@ package gitops
 
 import (
 	"bytes"
-	"errors"
 	"strings"
 	"testing"
 
@@ -135,12 +134,4 @@ func TestFaultsOfDefinitionsHaveALocation(t *testing.T) {
 	if len(r.Faults) != 1 || r.Faults[0].File != "s/argo.yaml" {
 		t.Errorf("%v", r.Faults)
 	}
-}
-
-// ruleOf returns the rule of lint that an error names.
-func ruleOf(err error) string {
-	if problem, ok := errors.AsType[*manifests.Problem](err); ok {
-		return problem.Rule
-	}
-	return ""
 }

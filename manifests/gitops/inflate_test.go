@@ -1,6 +1,7 @@
 package gitops
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -65,7 +66,7 @@ func TestInflatedChartsComeFromRepositories(t *testing.T) {
 		t.Errorf("charts %+v", r.Pins)
 	}
 	o.Offline = true
-	if r = expanded(t, repo, o, "s"); len(r.Skipped) != 1 || r.Skipped[0].Err != manifests.Offline || !strings.Contains(r.Skipped[0].Error(), "base/kustomization.yaml:2: helmCharts cannot be rendered: it needs chart web 1.0.0 of https://charts.example.com, which is not fetched offline") {
+	if r = expanded(t, repo, o, "s"); len(r.Skipped) != 1 || !errors.Is(r.Skipped[0].Err, manifests.Offline) || !strings.Contains(r.Skipped[0].Error(), "base/kustomization.yaml:2: helmCharts cannot be rendered: it needs chart web 1.0.0 of https://charts.example.com, which is not fetched offline") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 }

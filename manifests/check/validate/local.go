@@ -75,7 +75,8 @@ func (l local) check(ctx context.Context, o manifests.Object) (verdict, bool, er
 			return v, true, err
 		}
 	}
-	return verdict{gap: fmt.Sprintf("Kubernetes %s refuses it, but the new cluster may have another release: %s", release, v.refusal)}, true, nil
+	gap := fmt.Sprintf("Kubernetes %s refuses it, but the new cluster may have another release: %s", release, v.refusal)
+	return verdict{gap: gap}, true, nil
 }
 
 // create validates an object with the code of builtin.Release, and the feature gates of a release. That is what
