@@ -57,9 +57,10 @@ func Problemf(rule string, at Origin, format string, args ...any) Problem {
 	return Problem{Rule: rule, Origin: at, Message: fmt.Sprintf(format, args...)}
 }
 
-// ProblemAt returns an error as a problem at a place. If the error already begins with that place, it is not repeated.
+// ProblemAt returns an error as a problem at a place. If the error names that place, too, it is not repeated.
 func ProblemAt(rule string, at Origin, err error) Problem {
-	p := Problemf(rule, at, "%s", strings.TrimPrefix(err.Error(), at.String()+": "))
+	message := strings.TrimPrefix(err.Error(), at.String()+": ")
+	p := Problemf(rule, at, "%s", strings.Replace(message, " ("+at.String()+"): ", ": ", 1))
 	p.Err = err
 	return p
 }

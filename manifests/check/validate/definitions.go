@@ -100,7 +100,7 @@ func split(objects []manifests.Object) (used []*customKind, others []int) {
 	return used, others
 }
 
-// mutated returns the rules of the mutating webhooks in the manifests.
+// mutated returns the rules by which the mutating webhooks in the manifests see new objects.
 func mutated(objects []manifests.Object) []admissionv1.Rule {
 	var rules []admissionv1.Rule
 	for _, o := range objects {
@@ -113,7 +113,9 @@ func mutated(objects []manifests.Object) []admissionv1.Rule {
 		}
 		for _, w := range c.Webhooks {
 			for _, rule := range w.Rules {
-				rules = append(rules, rule.Rule)
+				if slices.Contains(rule.Operations, admissionv1.Create) || slices.Contains(rule.Operations, admissionv1.OperationAll) {
+					rules = append(rules, rule.Rule)
+				}
 			}
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -56,27 +58,40 @@ func (l local) check(ctx context.Context, o manifests.Object) (verdict, bool, er
 	if builtin.Lookup(o.GroupKind()) == nil {
 		return verdict{}, false, nil
 	}
-	minor, supported := builtin.Minor(l.Release)
-	emulated := supported && !newer(l.Release)
 	release := builtin.Release
-	if emulated {
+	if minor, supported := builtin.Minor(l.Release); supported && !newer(l.Release) {
 		release = fmt.Sprint("1.", minor)
 	}
 	v, known, err := l.create(ctx, o, release)
+	exact := sameRelease(builtin.Release, l.Release)
 	if v.refusal == "" {
-		return v, known && sameRelease(builtin.Release, l.Release), err
+		return v, known && exact, err
 	}
-	if emulated {
-		return v, true, nil
+	certain := v.lasting || exact
+	if l.Release == "" && !v.lasting { // the rule may be behind a feature gate
+		var oldest verdict
+		oldest, _, err = l.create(ctx, o, fmt.Sprint("1.", builtin.Oldest))
+		certain = oldest.refusal != ""
 	}
-	// The release is unknown or newer. What the oldest one refuses too is a lasting rule.
-	if supported || l.Release == "" {
-		if oldest, _, err := l.create(ctx, o, fmt.Sprint("1.", builtin.Oldest)); oldest.refusal != "" || err != nil {
-			return v, true, err
-		}
+	if !certain {
+		v = verdict{gap: fmt.Sprintf("Kubernetes %s refuses it, but the new cluster may have another release: %s", builtin.Release, v.refusal)}
 	}
-	gap := fmt.Sprintf("Kubernetes %s refuses it, but the new cluster may have another release: %s", release, v.refusal)
-	return verdict{gap: gap}, true, nil
+	return v, true, err
+}
+
+// lastingFields have had the same rules in all releases, apart from those behind feature gates.
+var lastingFields = []string{"name", "labels", "selector", "replicas", "containers", "containerPort", "port"}
+
+// lasting reports whether other releases refuse an object too. They also add and relax rules without a feature gate: 1.34
+// accepts an init container that a resize restarts, and 1.37 an autoscaler with minReplicas: 0.
+func lasting(s *metav1.Status) bool {
+	if s.Details == nil { // the object could not be decoded
+		return true
+	}
+	return slices.ContainsFunc(s.Details.Causes, func(c metav1.StatusCause) bool {
+		field := c.Field[strings.LastIndex(c.Field, ".")+1:]
+		return c.Type == metav1.CauseTypeFieldValueDuplicate || c.Type == metav1.CauseTypeTooLong || slices.Contains(lastingFields, field)
+	})
 }
 
 // create validates an object with the code of builtin.Release, and the feature gates of a release. That is what
@@ -85,7 +100,7 @@ func (l local) create(ctx context.Context, o manifests.Object, release string) (
 	r := cluster.Builtin(o.GroupVersionKind())
 	body, err := cluster.Body(o.Unstructured, r)
 	if err != nil {
-		return verdict{refusal: serverMessage(err, o.GroupKind(), l.Confidential)}, true, nil
+		return verdict{refusal: serverMessage(err, o.GroupKind(), l.Confidential), lasting: true}, true, nil
 	}
 	a, err := l.Memory.validate(append([]byte(release), body...), func() (a Answer, err error) {
 		err = helper.Call(ctx, Function, Request{Of: r, Release: release, Body: body}, &a)
@@ -97,6 +112,7 @@ func (l local) create(ctx context.Context, o manifests.Object, release string) (
 	}
 	if a.Status != nil {
 		v.refusal = serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, o.GroupKind(), l.Confidential)
+		v.lasting = lasting(a.Status)
 	}
 	return v, a.Supported, nil
 }

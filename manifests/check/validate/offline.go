@@ -44,7 +44,7 @@ func Offline(ctx context.Context, objects []manifests.Object, o Options) ([]mani
 			continue
 		}
 		p := manifests.Problem{Rule: manifests.InvalidObject, Severity: manifests.Error, Object: objects[i].ID(), Origin: objects[i].Origin}
-		p.Message = fmt.Sprintf("the API server refuses %s: %s", p.Object, v.refusal)
+		p.Message = fmt.Sprintf("%s is invalid: %s", p.Object, v.refusal)
 		if v.refusal == "" {
 			p.Severity, p.Message = manifests.Warning, fmt.Sprintf("%s may be invalid: %s", p.Object, v.gap)
 		}

@@ -47,16 +47,24 @@ func TestOffline(t *testing.T) {
 	// StrictIPCIDRValidation is on by default from 1.36.
 	const hostBits = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a, namespace: shop}, ` +
 		`spec: {podSelector: {}, ingress: [{from: [{ipBlock: {cidr: 192.168.7.5/24}}]}]}}`
+	const toZero = `{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: a, namespace: shop}, spec: {minReplicas: 0, maxReplicas: 2, ` +
+		`scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, ` +
+		`metrics: [{type: External, external: {metric: {name: queue}, target: {type: Value, value: "1"}}}]}}`
+	restarting := strings.Replace(webWith(""), "containers:",
+		"initContainers: [{name: i, image: i, resizePolicy: [{resourceName: memory, restartPolicy: RestartContainer}]}], containers:", 1)
 	for name, c := range map[string]struct {
 		objects, release string
 		severity         manifests.Severity
 		says             string
 	}{
 		"valid":                            {objects: webWith("")},
-		"negative replicas":                {webWith("replicas: -1, "), "", manifests.Error, "refuses Deployment.apps shop/web: spec.replicas"},
+		"negative replicas":                {webWith("replicas: -1, "), "", manifests.Error, "Deployment.apps shop/web is invalid: spec.replicas"},
 		"on an older release":              {webWith("replicas: -1, "), "v1.34.2", manifests.Error, "spec.replicas"},
 		"on the next release":              {webWith("replicas: -1, "), "1.37", manifests.Error, "spec.replicas"},
-		"on a distant release":             {webWith("replicas: -1, "), "1.99", manifests.Warning, "Kubernetes " + builtin.Release + " refuses it"},
+		"what the next release allows":     {toZero, "1.37", manifests.Warning, "Kubernetes " + builtin.Release + " refuses it"},
+		"what an older release allows":     {restarting, "1.34", manifests.Warning, "resizePolicy"},
+		"what this release refuses":        {restarting, builtin.Release, manifests.Error, "resizePolicy"},
+		"a webhook for updates":            {widgets + strings.Replace(webhook, "CREATE", "UPDATE", 1) + widget, "", manifests.Error, "size"},
 		"a new rule":                       {hostBits, "1.36", manifests.Error, "cidr"},
 		"before that rule":                 {objects: hostBits, release: "1.35"},
 		"a new rule on an unknown release": {hostBits, "", manifests.Warning, "may have another release"},

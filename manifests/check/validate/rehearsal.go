@@ -74,6 +74,8 @@ type verdict struct {
 	refusal, gap string
 	// passing is true if the gap is temporary.
 	passing bool
+	// lasting is true if the refusal does not depend on the release.
+	lasting bool
 }
 
 // aloneLimit limits the validation without a cluster. It does not shorten when a cluster was silent

@@ -95,7 +95,7 @@ func (e *Engine) output(ctx context.Context, j *job, t task) (o outcome) {
 	key := fmt.Sprint(program(), t.key, j.APIVersions, t.Now.Format(time.DateOnly))
 	_, encoded := files.Recall(key, 2*j.limits.OutputBytes)
 	var stored storedOutput
-	if gob.NewDecoder(bytes.NewReader(encoded)).Decode(&stored) == nil && e.keeps(stored) {
+	if gob.NewDecoder(bytes.NewReader(encoded)).Decode(&stored) == nil && e.keeps(j.Chart, stored) {
 		return outcome{output: stored.First, later: stored.Later}
 	}
 	if o.output, o.err = j.inChild(ctx, t); o.err != nil {
@@ -110,7 +110,7 @@ func (e *Engine) output(ctx context.Context, j *job, t task) (o outcome) {
 	if !maps.Equal(o.Templates, second.Templates) {
 		o.later = second.Templates
 	}
-	if stored = (storedOutput{o.output, o.later}); e.keeps(stored) {
+	if stored = (storedOutput{o.output, o.later}); e.keeps(j.Chart, stored) {
 		var encoded bytes.Buffer
 		if gob.NewEncoder(&encoded).Encode(stored) == nil {
 			files.Remember(key, "", encoded.Bytes())
@@ -120,8 +120,9 @@ func (e *Engine) output(ctx context.Context, j *job, t task) (o outcome) {
 }
 
 // keeps reports whether an output may be stored, or used again.
-func (e *Engine) keeps(s storedOutput) bool {
-	deterministic := s.Later == nil && !s.First.Clock
+func (e *Engine) keeps(c *chart.Chart, s storedOutput) bool {
+	byChance := c.Mentions("randInt") || c.Mentions("shuffle") // these have few results, so two runs can agree
+	deterministic := s.Later == nil && !s.First.Clock && !byChance
 	return e.CacheDir != "" && (deterministic || e.KeepsGenerated)
 }
 

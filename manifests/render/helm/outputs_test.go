@@ -79,7 +79,7 @@ func TestNoStoredOutputIsStale(t *testing.T) {
 }
 
 func TestOutputThatIsNotStored(t *testing.T) {
-	for _, pipeline := range []string{"randAlphaNum 20", `now | kindOf`} {
+	for _, pipeline := range []string{"randAlphaNum 20", `now | kindOf`, "randInt 0 1"} {
 		e := &Engine{CacheDir: t.TempDir()}
 		said(t, e, printing(t, pipeline))
 		if files, _ := os.ReadDir(e.CacheDir); len(files) > 0 {

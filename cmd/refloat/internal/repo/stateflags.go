@@ -82,12 +82,12 @@ func (o *stateFlags) request(plan v1beta1.RecoveryPlanSpec) (request engine.Rend
 	for i, s := range spec.State {
 		spec.State[i].Namespace = cmp.Or(s.Namespace, o.namespace)
 	}
-	for _, text := range o.kinds {
+	for _, text := range slices.Backward(o.kinds) {
 		kind, err := parseKind(text)
 		if err != nil {
 			return request, err
 		}
-		spec.KnownKinds = slices.Insert(spec.KnownKinds, 0, kind) // the last entry for a kind counts
+		spec.KnownKinds = slices.Insert(spec.KnownKinds, 0, kind) // before those of the plan, because the last one counts
 	}
 	spec.ArgoCD = cmp.Or(spec.ArgoCD, &v1beta1.ArgoCDPolicy{})
 	for _, text := range o.clusters {
