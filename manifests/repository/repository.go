@@ -1,5 +1,5 @@
 // Package repository renders a repository for Flux or Argo CD without a cluster. It is the part of Refloat that is meant
-// to be imported; the other packages can change in any release.
+// to be imported, with the types of package manifests that it returns. The other packages can change in any release.
 //
 // The result depends only on the arguments and on what the sources in the manifests serve. Templates of charts run in a
 // copy of the calling program, which this package's initialization takes over before main starts.

@@ -10,3 +10,5 @@ sh hack/test.sh -race -tags e2e -timeout 30m -run "$RUN" -p $(($(nproc) + 2)) \
 [ -z "$RUN" ] || exit 0
 # In the tests of recovery/controller only reads are concurrent, so a few runs of each operation suffice.
 sh hack/test.sh -race -timeout 30m -run '^Test(KillAtEveryWrite|ErrorAtEveryWrite|FailoverElsewhere)$' ./recovery/controller
+# Charts are downloaded, run and parsed in the background. With the detector, one test meets the limit of memory too early.
+sh hack/test.sh -race -timeout 30m -skip '^TestInputsOfResourceSets$' ./manifests/gitops ./manifests/render/helm ./manifests/source
