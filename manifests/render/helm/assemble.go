@@ -27,10 +27,8 @@ func (j *job) decode(ctx context.Context, o *outcome) (err error) {
 	if o.objects, err = j.objects(ctx, o.Templates, o.result); err != nil {
 		return err
 	}
-	if o.laterObjects, err = j.objects(ctx, o.later, &Result{}); err != nil {
-		return fmt.Errorf("%s cannot be rendered a second time: %w", j.Chart, err)
-	}
-	return nil
+	o.laterObjects, err = j.objects(ctx, o.later, &Result{})
+	return err
 }
 
 // result assembles both runs of the templates, and compares them.
@@ -44,7 +42,7 @@ func (j *job) result(ctx context.Context, o outcome) (*Result, error) {
 	}
 	second := &Result{}
 	if err := j.assemble(ctx, o.laterObjects, o.definitions, second); err != nil {
-		return nil, fmt.Errorf("%s cannot be rendered a second time: %w", j.Chart, err)
+		return nil, err
 	}
 	result.NonDeterministic = Differences(result.Objects[result.Definitions:], second.Objects[second.Definitions:])
 	return result, nil
