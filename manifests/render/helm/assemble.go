@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,15 +20,18 @@ import (
 )
 
 // decode parses the output of both runs of the templates. It calls none of the functions of the request.
-func (j *job) decode(ctx context.Context, o *outcome) (err error) {
-	o.result = &Result{Warnings: manifests.Warnings(o.Warnings...), Asked: o.Asked, ReadsClock: o.Clock, Chart: o.Summary}
-	if o.definitions, err = j.definitions(o.CRDs, o.result); err != nil {
+func (j *job) decode(ctx context.Context, o *outcome, second map[string]string) (err error) {
+	first := Result{Warnings: manifests.Warnings(o.Warnings...)}
+	if o.Definitions, err = j.definitions(o.CRDs, &first); err != nil {
 		return err
 	}
-	if o.objects, err = j.objects(ctx, o.Templates, o.result); err != nil {
+	if o.Objects, err = j.objects(ctx, o.Templates, &first); err != nil {
 		return err
 	}
-	o.laterObjects, err = j.objects(ctx, o.later, &Result{})
+	o.Problems = first.Warnings
+	if o.Differs = !maps.Equal(o.Templates, second); o.Differs {
+		o.LaterObjects, err = j.objects(ctx, second, &Result{})
+	}
 	return err
 }
 
@@ -36,12 +40,12 @@ func (j *job) result(ctx context.Context, o outcome) (*Result, error) {
 	if o.err != nil {
 		return nil, o.err
 	}
-	result := o.result
-	if err := j.assemble(ctx, o.objects, o.definitions, result); err != nil || o.later == nil {
+	result := &Result{Warnings: o.Problems, Asked: o.Asked, ReadsClock: o.Clock, Chart: o.Summary}
+	if err := j.assemble(ctx, o.Objects, o.Definitions, result); err != nil || !o.Differs {
 		return result, err
 	}
 	second := &Result{}
-	if err := j.assemble(ctx, o.laterObjects, o.definitions, second); err != nil {
+	if err := j.assemble(ctx, o.LaterObjects, o.Definitions, second); err != nil {
 		return nil, err
 	}
 	result.NonDeterministic = Differences(result.Objects[result.Definitions:], second.Objects[second.Definitions:])

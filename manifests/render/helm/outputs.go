@@ -1,15 +1,15 @@
 package helm
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
-	"encoding/gob"
 	"fmt"
-	"maps"
 	"os"
+	"reflect"
 	"sync"
 	"time"
+
+	"github.com/fxamacker/cbor/v2"
 
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests"
@@ -30,23 +30,20 @@ type Engine struct {
 	started sync.Map
 }
 
-// outcome is the output of two runs of the templates, at different times.
+// outcome is the parsed output of two runs of the templates, at different times. Its exported fields are an entry of the cache.
 type outcome struct {
 	output
-	// later has the templates of the second run; nil if that gave the same text.
-	later map[string]string
-	err   error
-
-	// job.decode sets these.
-	result                             *Result
-	definitions, objects, laterObjects []manifests.Object
+	// Differs is false if the second run gave the same text. LaterObjects is empty then.
+	Differs                            bool
+	Definitions, Objects, LaterObjects []manifests.Object
+	Problems                           []manifests.Problem
+	err                                error
 }
 
-// storedOutput is an entry of the cache.
-type storedOutput struct {
-	First output
-	Later map[string]string
-}
+// entries decodes entries of the cache into the types of parsed YAML, several times faster than the parser.
+var entries, _ = cbor.DecOptions{
+	DefaultMapType: reflect.TypeFor[map[string]any](), IntDec: cbor.IntDecConvertSigned, UTF8: cbor.UTF8DecodeInvalid, MaxNestedLevels: 1000,
+}.DecMode() // it fails only for invalid options
 
 // Start returns a function that runs the templates of a request, so that a later Render of that request need not.
 // It calls none of the functions of the request, so it can run in another goroutine. Render reports its errors.
@@ -78,26 +75,25 @@ func (e *Engine) outcomeOf(ctx context.Context, j *job) outcome {
 // later is how far the clock moves for the second run. It changes every part of a date.
 const later = (365+31)*24*time.Hour + time.Hour + time.Minute + time.Second
 
-// run returns the decoded outcome of a task.
-func (e *Engine) run(ctx context.Context, j *job, t task) outcome {
-	o := e.output(ctx, j, t)
-	if o.err == nil {
-		o.err = j.decode(ctx, &o)
+// run returns the stored outcome of a task, or runs it.
+func (e *Engine) run(ctx context.Context, j *job, t task) (o outcome) {
+	files := chart.NewCache(e.CacheDir)
+	// The function date of templates takes the present time for a missing one, and cannot be watched. So output expires each day.
+	key := fmt.Sprint(program(), t.key, j.APIVersions, j.PostRender == nil, t.Now.Format(time.DateOnly))
+	_, stored := files.Recall(key, 4*j.limits.OutputBytes)
+	if entries.Unmarshal(stored, &o) == nil && e.keeps(j.Chart, o) {
+		return o
 	}
-	o.Templates, o.CRDs = nil, nil // they are large, and Render may take the outcome much later
+	if o = j.twice(ctx, t); o.err == nil && e.keeps(j.Chart, o) {
+		if encoded, err := cbor.Marshal(o); err == nil {
+			files.Remember(key, "", encoded)
+		}
+	}
 	return o
 }
 
-// output returns the stored output of a task, or runs it twice.
-func (e *Engine) output(ctx context.Context, j *job, t task) (o outcome) {
-	files := chart.NewCache(e.CacheDir)
-	// The function date of templates takes the present time for a missing one, and cannot be watched. So output expires each day.
-	key := fmt.Sprint(program(), t.key, j.APIVersions, t.Now.Format(time.DateOnly))
-	_, encoded := files.Recall(key, 2*j.limits.OutputBytes)
-	var stored storedOutput
-	if gob.NewDecoder(bytes.NewReader(encoded)).Decode(&stored) == nil && e.keeps(j.Chart, stored) {
-		return outcome{output: stored.First, later: stored.Later}
-	}
+// twice runs the templates twice, and parses their output.
+func (j *job) twice(ctx context.Context, t task) (o outcome) {
 	if o.output, o.err = j.inChild(ctx, t); o.err != nil {
 		return o
 	}
@@ -107,23 +103,18 @@ func (e *Engine) output(ctx context.Context, j *job, t task) (o outcome) {
 		o.err = fmt.Errorf("%s cannot be rendered a second time: %w", j.Chart, err)
 		return o
 	}
-	if !maps.Equal(o.Templates, second.Templates) {
-		o.later = second.Templates
-	}
-	if stored = (storedOutput{o.output, o.later}); e.keeps(j.Chart, stored) {
-		var encoded bytes.Buffer
-		if gob.NewEncoder(&encoded).Encode(stored) == nil {
-			files.Remember(key, "", encoded.Bytes())
-		}
-	}
+	o.err = j.decode(ctx, &o, second.Templates)
+	o.Templates, o.CRDs = nil, nil // they are large, and Render may take the outcome much later
 	return o
 }
 
-// keeps reports whether an output may be stored, or used again.
-func (e *Engine) keeps(c *chart.Chart, s storedOutput) bool {
+// keeps reports whether an outcome may be stored, or used again.
+func (e *Engine) keeps(c *chart.Chart, o outcome) bool {
+	if e.CacheDir == "" || e.KeepsGenerated {
+		return e.CacheDir != ""
+	}
 	byChance := c.Mentions("randInt") || c.Mentions("shuffle") // these have few results, so two runs can agree
-	deterministic := s.Later == nil && !s.First.Clock && !byChance
-	return e.CacheDir != "" && (deterministic || e.KeepsGenerated)
+	return !o.Differs && !o.Clock && !byChance
 }
 
 // keyOf identifies all that templates see, apart from the time and Request.APIVersions.

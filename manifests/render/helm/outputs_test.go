@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"sync"
 	"testing"
@@ -179,5 +180,19 @@ func TestEveryUseOfAPIVersions(t *testing.T) {
 		if a := result.Asked; !a.Holds(nil) || a.Holds(req.APIVersions) || a.Holds([]string{"other.test/v1"}) == readsAll {
 			t.Errorf("%s has asked %+v", pipeline, a)
 		}
+	}
+}
+
+func TestStoredObjectsAreExact(t *testing.T) {
+	const content = "spec: {int: 1, float: 1.5, huge: 18446744073709551615, 'null': null, list: [], map: {}, date: 2001-01-01, text: '', int: 2}\n"
+	req := request(chartOf(t, map[string]string{"templates/a.yaml": configMap + content}))
+	req.Flux = NoHooks
+	e := &Engine{CacheDir: t.TempDir()}
+	want, err := e.Render(t.Context(), req)
+	if err != nil || len(want.Warnings) == 0 || !needsNoTemplates(t, e, req) {
+		t.Fatalf("the first rendering has no warning, or was not stored: %+v, %v", want, err)
+	}
+	if got, err := e.Render(t.Context(), req); !reflect.DeepEqual(got, want) {
+		t.Errorf("the cache gives %+v, %v; want %+v", got, err, want)
 	}
 }
