@@ -87,7 +87,7 @@ check: ## Check the files, the size of the code, generated code and known vulner
 
 generate: ## Regenerate deepcopy code, CRDs, embedded recipes, and the reference of commands and kinds
 	$(GO) generate ./...
-	UPDATE_REFERENCE=1 $(GO) test -vet=off -count=1 -run '^TestReference$$' ./cmd/refloat
+	UPDATE_REFERENCE=1 $(GO) test -vet=off -count=1 -run '^TestReference' ./cmd/refloat ./manifests/kinds
 
 docs: ## Build the site in out/docs/site with mdBook, and check its links
 	@sh hack/docs.sh

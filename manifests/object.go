@@ -179,6 +179,9 @@ func HookRecord() ID { return ID{Kind: "ConfigMap", Namespace: "kube-system", Na
 // UserAccountPrefix starts the name of the ServiceAccount of a user with spec.access, and of its bindings.
 const UserAccountPrefix = "refloat-user-"
 
+// DrainGuard is the name of the admission policy of a drain, and of its binding.
+const DrainGuard = "refloat-drain"
+
 // HubAccountPrefix starts the name of the ServiceAccount of a hub, and of its binding.
 const HubAccountPrefix = "refloat-hub-"
 

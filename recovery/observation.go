@@ -182,6 +182,8 @@ type Cluster struct {
 	Trouble string
 	// Leftovers are the objects that remain once the Cluster is gone.
 	Leftovers []capi.Item
+	// AnswersAt is the address of its API server, if that has outlived the Cluster.
+	AnswersAt string
 	// Ledger lists the external resources of a cluster that is gone and was not drained.
 	Ledger *v1beta1.OutsideLedger
 	// Health is what the cluster itself reports, in Bootstrap once Cluster API calls it available;

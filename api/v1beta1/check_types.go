@@ -166,6 +166,13 @@ type CheckStatus struct {
 	//
 	// +optional
 	DNS *PublishedNames `json:"dns,omitempty"`
+	// CloudResources has a digest for each cloud resource that the manifests name. The drains of other plans leave those alone.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=4096
+	// +kubebuilder:validation:items:MaxLength=12
+	CloudResources []string `json:"cloudResources,omitempty"`
 	// Deletes names the objects on the management cluster that a teardown would delete. It is empty
 	// if there is no cluster, or if not all of them provably belong to the plan.
 	//

@@ -305,11 +305,6 @@ type RecordedLeftover struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=512
 	ID string `json:"id"`
-	// Object in the cluster that the resource belonged to.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=512
-	Object string `json:"object"`
 	// Run that deleted the cluster.
 	//
 	// +required

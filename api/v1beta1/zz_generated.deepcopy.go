@@ -241,6 +241,11 @@ func (in *CheckStatus) DeepCopyInto(out *CheckStatus) {
 		*out = new(PublishedNames)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.CloudResources != nil {
+		in, out := &in.CloudResources, &out.CloudResources
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.Deletes != nil {
 		in, out := &in.Deletes, &out.Deletes
 		*out = make([]string, len(*in))

@@ -25,6 +25,10 @@ rules:
   - apiGroups: [openstack.k-orc.cloud]
     resources: [images]
     verbs: [get]
+  # A hosted control plane needs its DataStore, and a deletion waits for the Secrets of its TenantControlPlane.
+  - apiGroups: [kamaji.clastix.io]
+    resources: [datastores, tenantcontrolplanes]
+    verbs: [get]
   # A quota must have room for the next cluster when this one is gone.
   - apiGroups: [""]
     resources: [resourcequotas]

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/refloat-dev/refloat/internal/nested"
+
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -35,6 +37,18 @@ func Apply(objects []manifests.Object, units []manifests.Unit, o Options) (*Resu
 	withoutFlux(d, units)
 	guards := admissionGuards(d)
 	return d.result(d.unitsOf(units, len(guards) > 0), append(guards, egress(d, t.pods)...)), nil
+}
+
+// Acting names the workloads that a drill would stop, because they act on their own outside of the cluster.
+func Acting(objects []manifests.Object) (names []string) {
+	t := newTriage(newDraft(objects, Options{}))
+	t.workloads()
+	for _, w := range t.pods {
+		if w.treatment == stopped && len(t.changes[w.at]) > 0 && nested.Field(objects[w.at].Object, "spec", "replicas") != int64(0) {
+			names = append(names, w.id.String())
+		}
+	}
+	return names
 }
 
 // unused warns about patterns in the plan that match no object. They can be typos, so that

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -26,21 +25,12 @@ func perPod() []string {
 	return kinds.Collect(func(p *kinds.Product) []string { return p.EphemeralDrivers })
 }
 
-// fixed contains parameters of storage classes, in lower case, that set an existing location
-// for all volumes of the class.
-var fixed = []string{
-	"server", "share", "subdir", "source", "sharename", "bucket", "bucketname", "filesystemid", "volumehandle", "volumeid", "parentvolumeid",
-	"containername", "nfsserver", "nfspath", "nfsexport", "rootpath", "sysmgmtdhost",
-}
-
-// fixedAt returns the first such parameter of a storage class, or an empty string.
-func fixedAt(class map[string]any) string {
-	for key := range sortedmap.All(nested.Map(class, "parameters")) {
-		if slices.Contains(fixed, strings.ToLower(key)) {
-			return key
-		}
-	}
-	return ""
+// createsEmpty reports whether each volume of a storage class is known to be a new, empty one. Other drivers can give a claim
+// the directory of the real cluster, by a parameter or by their own settings.
+func createsEmpty(class map[string]any) bool {
+	return slices.ContainsFunc(kinds.Collect(func(p *kinds.Product) []string { return p.EmptyVolumeDrivers }), func(driver string) bool {
+		return strings.HasSuffix(nested.String(class, "provisioner"), driver)
+	})
 }
 
 // inPod returns the type of an external volume in a pod, or an empty string.
@@ -85,7 +75,7 @@ func withoutRealStorage(d *draft, pods []*workload) {
 	}
 }
 
-// realStorage omits volumes and storage classes that refer to existing storage.
+// realStorage omits volumes and storage classes that may refer to existing storage.
 func (s *storage) realStorage() {
 	for i, o := range s.objects {
 		switch o.GroupKind() {
@@ -96,9 +86,9 @@ func (s *storage) realStorage() {
 				s.omit(i, "Storage", realData)
 			}
 		case index.StorageClass:
-			if at := fixedAt(o.Object); at != "" && s.mine(i) {
+			if !createsEmpty(o.Object) && s.mine(i) {
 				s.classes[o.GetName()] = true
-				s.omit(i, "Storage", "its parameter "+at+" names existing storage: "+realData)
+				s.omit(i, "Storage", "its driver is not known to create empty volumes, so "+realData)
 			}
 		}
 	}

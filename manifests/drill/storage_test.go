@@ -72,21 +72,20 @@ func TestSharesOfPods(t *testing.T) {
 	}
 }
 
-// TestClassesOfOneShare checks that storage classes are omitted that create directories in an
-// existing share.
+// TestClassesOfOneShare checks that storage classes are omitted unless their driver is known to
+// create empty volumes.
 func TestClassesOfOneShare(t *testing.T) {
 	const claims = `
 ---
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: p, namespace: a}, spec: {storageClassName: c, resources: {}}}
 ---
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: a}, spec: {template: {spec: {containers: [{name: c, image: db}], volumes: [{name: e, ephemeral: {volumeClaimTemplate: {spec: {storageClassName: c}}}}]}}, volumeClaimTemplates: [{metadata: {name: d}, spec: {storageClassName: c}}]}}`
-	for parameters, real := range map[string]bool{
-		"{server: files.example, share: /data}": true, "{subDir: x}": true, "{source: //files.example/data}": true, "{shareName: data}": true,
-		"{bucketName: data}": true, "{bucket: data}": true, "{provisioningMode: efs-ap, fileSystemId: fs-1}": true, "{volumeHandle: x}": true,
-		"{type: gp3}": false, "{clusterID: rook-ceph, pool: replicapool}": false, "null": false,
+	for provisioner, real := range map[string]bool{
+		"nfs.csi.k8s.io": true, "efs.csi.aws.com": true, "file.csi.azure.com": true, "cluster.local/nfs-subdir-external-provisioner": true, "x": true,
+		"ebs.csi.aws.com": false, "rook-ceph.rbd.csi.ceph.com": false, "rancher.io/local-path": false,
 	} {
-		t.Run(parameters, func(t *testing.T) {
-			in := `{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: c}, provisioner: x, parameters: ` + parameters + `}` + claims
+		t.Run(provisioner, func(t *testing.T) {
+			in := `{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: c}, provisioner: ` + provisioner + `}` + claims
 			r := drilled(t, in, drill.Options{})
 			if left := find(r, "StorageClass", "c") == nil; left != real {
 				t.Errorf("left out: %v; changes %v", left, r.Changes)

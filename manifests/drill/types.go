@@ -11,7 +11,7 @@ import (
 
 // Version is the version of the rules. It is part of the digest of a drill, because another
 // version can return other objects for the same commit.
-const Version = 6
+const Version = 7
 
 // Action is how a drill treats an object.
 type Action string

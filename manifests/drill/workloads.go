@@ -134,7 +134,11 @@ func (t *triage) judge(w *workload) {
 	case peers(w) != "" && (p == nil || p.Drill != kinds.Stop):
 		t.refuse(w.at, "would exchange routes with real routers ("+peers(w)+")", "")
 	case p == nil:
-		if why := t.access.credentials(w); why != "" {
+		why := t.access.credentials(w)
+		if why == "" && nested.Bool(w.pod, "hostNetwork") && !t.o.Temporary {
+			why = "runs on the network of its nodes, where no NetworkPolicy applies"
+		}
+		if why != "" {
 			t.refusals = append(t.refusals, Uncovered(w.id, t.objects[w.at].Origin, why, t.stops(w)))
 		}
 	case p.Drill == kinds.Stop && slices.ContainsFunc(t.o.Restores, p.Handles.Match):

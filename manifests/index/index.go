@@ -69,6 +69,7 @@ type Index struct {
 	CRDs []*Definition
 	// Aggregated has the APIServices with a backend.
 	Aggregated map[schema.GroupVersion]*Item
+	Hosts      Hosts
 
 	byID        map[manifests.ID]*Item
 	byKind      map[schema.GroupKind][]*Item
@@ -80,6 +81,7 @@ type Index struct {
 func New() *Index {
 	return &Index{
 		Aggregated:  map[schema.GroupVersion]*Item{},
+		Hosts:       Hosts{},
 		byID:        map[manifests.ID]*Item{},
 		byKind:      map[schema.GroupKind][]*Item{},
 		definitions: map[schema.GroupKind]*Definition{},
@@ -95,6 +97,7 @@ func (x *Index) Add(it *Item) {
 	x.byID[it.ID] = it
 	x.byKind[gk] = append(x.byKind[gk], it)
 	x.addWorkloads(it)
+	x.Hosts.Add(it.Unstructured)
 	if gk == CRD {
 		x.addCRD(it)
 	}

@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -35,4 +38,31 @@ func (it *Item) Accounts() map[manifests.ID]bool {
 func (it *Item) WriteRules() []map[string]any {
 	onlyReads := func(rule map[string]any) bool { return !lists(rule, "verbs", "update", "patch") }
 	return slices.DeleteFunc(nested.Maps(it.Raw, "rules"), onlyReads)
+}
+
+// Operators returns the workloads that may write the status of each custom kind. Rules for all API
+// groups do not count, because tools such as Flux have them without being the operator.
+func (x *Index) Operators() map[schema.GroupKind][]*Workload {
+	rules := map[manifests.ID][]map[string]any{}
+	for _, binding := range x.OfKind(RoleBinding, ClusterRoleBinding) {
+		if role := x.Get(binding.Role()); role != nil {
+			for account := range binding.Accounts() {
+				rules[account] = append(rules[account], role.WriteRules()...)
+			}
+		}
+	}
+	all := map[schema.GroupKind][]*Workload{}
+	for _, crd := range x.CRDs {
+		status := []string{crd.Plural + "/status", "*", "*/status"}
+		writes := func(rule map[string]any) bool {
+			return slices.Contains(nested.Strings(rule, "apiGroups"), crd.Kind.Group) && text.Overlap(nested.Strings(rule, "resources"), status)
+		}
+		for _, w := range x.Workloads {
+			// The pods of Jobs do not keep running.
+			if w.ID.Group != "batch" && slices.ContainsFunc(rules[w.Account()], writes) {
+				all[crd.Kind] = append(all[crd.Kind], w)
+			}
+		}
+	}
+	return all
 }

@@ -38,7 +38,7 @@ type External struct {
 	Child Path `json:"child"`
 	// DeadlineAnnotation takes the time after which the controller of a Machine no longer waits for its pods.
 	DeadlineAnnotation string `json:"deadlineAnnotation"`
-	// ByKindName is true if kinds with names such as Role or Subnet hold no data. Otherwise, all kinds do.
+	// ByKindName is true if kinds with names such as Subnet hold no data, and those such as Role are identities.
 	ByKindName bool `json:"byKindName"`
 	// ID is the ID of the resource.
 	ID Template `json:"id"`
@@ -94,8 +94,15 @@ func (x *External) Stays(o *unstructured.Unstructured, namespaceAnnotations map[
 // HoldsData reports whether deleting such a resource can lose something that is not in Git:
 // data, an address that others use, or the nodes of another cluster.
 func (k *ExternalKind) HoldsData() bool {
-	recreated := k.ByKindName && slices.ContainsFunc(plain, func(end string) bool { return strings.HasSuffix(k.Kind, end) })
-	return k.mayHoldData() && !recreated
+	return k.mayHoldData() && !k.endsWith(plain...)
+}
+
+// IsIdentity reports whether the resources are roles or accounts. They cost nothing, and a new one has another ID or
+// lacks what others have granted to the old one.
+func (k *ExternalKind) IsIdentity() bool { return k.endsWith("Role", "ServiceAccount", "Identity") }
+
+func (k *ExternalKind) endsWith(names ...string) bool {
+	return k.ByKindName && slices.ContainsFunc(names, func(end string) bool { return strings.HasSuffix(k.Kind, end) })
 }
 
 func (x *External) mayHoldData() bool {
@@ -117,8 +124,8 @@ func (x *External) Unfound(live *unstructured.Unstructured, manifest map[string]
 // plain kinds are permissions, networks and settings, which a controller can recreate from the
 // object. Each entry is a suffix, because projects use different prefixes for the same thing.
 var plain = []string{
-	"Policy", "PolicyAttachment", "Attachment", "Association", "Rule", "Role", "RoleAssignment", "Binding", "Member", "Permission", "Grant",
-	"InstanceProfile", "ServiceAccount", "AssignedIdentity", "FederatedIdentityCredential", "OpenIDConnectProvider",
+	"Policy", "PolicyAttachment", "Attachment", "Association", "Rule", "RoleAssignment", "Binding", "Member", "Permission", "Grant",
+	"InstanceProfile", "FederatedIdentityCredential", "OpenIDConnectProvider",
 	"ParameterGroup", "SubnetGroup", "OptionGroup", "SecurityGroup", "TargetGroup", "PlacementGroup",
 	"Network", "Subnet", "Subnetwork", "VPC", "Vpc", "VPCEndpoint", "VPCPeeringConnection", "RouteTable",
 	"Route", "Router", "RouterNAT", "InternetGateway", "NATGateway", "NatGateway",

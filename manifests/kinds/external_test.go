@@ -23,7 +23,7 @@ func TestExternalOf(t *testing.T) {
 		"Instance.rds.aws.upbound.io":                     {categories: []string{"crossplane", "managed", "aws"}, sort: CloudResource, data: true},
 		"Bucket.s3.aws.m.upbound.io":                      {sort: CloudResource, data: true},
 		"Server.storage.example.org":                      {categories: []string{"managed"}, sort: CloudResource, data: true},
-		"Role.iam.aws.upbound.io":                         {sort: CloudResource},
+		"Role.iam.aws.upbound.io":                         {sort: CloudResource, data: true},
 		"ProviderConfig.aws.upbound.io":                   {categories: []string{"crossplane", "provider", "aws"}},
 		"Provider.pkg.crossplane.io":                      {categories: []string{"crossplane", "pkg"}},
 		"XPostgres.platform.example.org":                  {categories: []string{"composite"}, sort: CloudResource, maker: true},

@@ -14,7 +14,9 @@ type Product struct {
 	// Name is how messages call the product.
 	Name string `json:"name"`
 	// Source says where the facts can be checked, with the version if it is known.
-	Source      string        `json:"source"`
+	Source string `json:"source"`
+	// Ran is the version that has run beside Refloat. It is empty if the facts were only read.
+	Ran         string        `json:"ran"`
 	Controllers []*Controller `json:"controllers"`
 	Kinds       []*Entry      `json:"kinds"`
 
@@ -43,8 +45,6 @@ type Product struct {
 	Platforms []Platform `json:"platforms"`
 	// AddOnLabels mark the objects that a distribution installs in every cluster.
 	AddOnLabels []string `json:"addOnLabels"`
-	// OwnerLabels have the UID of the object from which the product created another, in place of an owner reference.
-	OwnerLabels []string `json:"ownerLabels"`
 	// Pruners are the controllers that delete what leaves the repository.
 	Pruners []Pruner `json:"pruners"`
 	// ReplacingAnnotations let the product delete an object and create it again, if their value contains the given text.
@@ -64,6 +64,8 @@ type Product struct {
 	EphemeralDrivers []string `json:"ephemeralDrivers"`
 	// ExternalDrivers are CSI drivers that always store data outside of the cluster.
 	ExternalDrivers []string `json:"externalDrivers"`
+	// EmptyVolumeDrivers end the names of provisioners whose volumes are always new and empty. A drill omits other storage classes.
+	EmptyVolumeDrivers []string `json:"emptyVolumeDrivers"`
 	// FileServerDrivers are CSI drivers that can mount from any server, with the volume attribute that names it.
 	FileServerDrivers map[string]string `json:"fileServerDrivers"`
 	// EnvPrefixes start the names of variables that the product adds to workloads to restart them.
@@ -179,6 +181,8 @@ type Facts struct {
 	// Hosts is the path of the host names that an object serves.
 	Hosts Path `json:"hosts"`
 
+	// Servers are the paths of the addresses that must answer before an object becomes ready.
+	Servers []Path `json:"servers"`
 	// PodTemplates are the paths of the pod templates. * is each element of a list or map.
 	PodTemplates []Path `json:"podTemplates"`
 	// NoPods is true if an object causes no pods in its namespace. Lint assumes that other custom resources do.

@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"cmp"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -129,5 +130,27 @@ func TestInvalidFiles(t *testing.T) {
 	}
 	if err := Load(filepath.Join(t.TempDir(), "missing")); err == nil {
 		t.Error("a missing directory was accepted")
+	}
+}
+
+// TestReferenceSaysHowWeKnow compares the table in the reference with the files. UPDATE_REFERENCE=1 writes it.
+func TestReferenceSaysHowWeKnow(t *testing.T) {
+	const file, head = "../../docs/reference/products.md", "| product | seen running | source |\n|---|---|---|\n"
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want, _, _ := strings.Cut(string(text), head)
+	want += head
+	for _, p := range builtIn().products {
+		want += "| " + p.Name + " | " + cmp.Or(p.Ran, "only read") + " | " + p.Source + " |\n"
+	}
+	if os.Getenv("UPDATE_REFERENCE") != "" {
+		err = os.WriteFile(file, []byte(want), 0o644)
+	} else if string(text) != want {
+		t.Errorf("%s is out of date; run make generate", file)
+	}
+	if err != nil {
+		t.Fatal(err)
 	}
 }

@@ -66,7 +66,9 @@ func (p *Product) validateReplacement() error {
 		if other.Name != p.Name {
 			continue
 		}
-		own, replaced := reflect.ValueOf(*p), reflect.ValueOf(*other)
+		facts := *other
+		facts.Ran = "" // it is no fact about the product
+		own, replaced := reflect.ValueOf(*p), reflect.ValueOf(facts)
 		for i := range own.NumField() {
 			if own.Field(i).IsZero() && !replaced.Field(i).IsZero() {
 				return fmt.Errorf("it replaces the built-in file of %s, but omits %s; copy that field, or choose another name to add to the product",

@@ -24,20 +24,23 @@ func TestChangedFields(t *testing.T) {
 		newer   bool
 		lost    string // paths; "none" if the whole object is lost
 	}{
-		"by a user":                     {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}, lost: "data.a"},
-		"by a program":                  {finding: verify.Finding{Changes: []verify.Change{set("data.a", "terraform")}}, lost: "data.a"},
-		"by an earlier commit":          {finding: verify.Finding{Changes: []verify.Change{set("data.a", "refloat")}}},
-		"by Flux":                       {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kustomize-controller")}}},
-		"by a later commit":             {newer: true, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kustomize-controller")}}, lost: "data.a"},
-		"by a drain of a newer cluster": {newer: true, finding: verify.Finding{Changes: []verify.Change{set("spec.replicas", "refloat-drain")}}},
-		"by a drain":                    {finding: verify.Finding{Changes: []verify.Change{set("spec.replicas", "refloat-drain")}}},
-		"by Kubernetes":                 {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kube-controller-manager")}}},
-		"only missing":                  {finding: verify.Finding{Changes: []verify.Change{set("data.a", "")}}},
-		"owners of this cluster":        {finding: verify.Finding{Changes: []verify.Change{set("metadata.ownerReferences[0]", "kubectl-edit")}}},
-		"one among others":              {finding: verify.Finding{Changes: []verify.Change{set("data.a", "refloat"), set("data.b", "kubectl-edit"), set("data.c", "")}}, lost: "data.b"},
-		"not comparable":                {finding: verify.Finding{Incomparable: true}, lost: "none"},
-		"being deleted":                 {live: going, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}},
-		"disposable":                    {live: disposable, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}},
+		"by a user":                       {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}, lost: "data.a"},
+		"by a program":                    {finding: verify.Finding{Changes: []verify.Change{set("data.a", "terraform")}}, lost: "data.a"},
+		"by an earlier commit":            {finding: verify.Finding{Changes: []verify.Change{set("data.a", "refloat")}}},
+		"by Flux":                         {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kustomize-controller")}}},
+		"by a later commit":               {newer: true, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kustomize-controller")}}, lost: "data.a"},
+		"by a drain of a newer cluster":   {newer: true, finding: verify.Finding{Changes: []verify.Change{set("spec.replicas", "refloat-drain")}}},
+		"by a drain":                      {finding: verify.Finding{Changes: []verify.Change{set("spec.replicas", "refloat-drain")}}},
+		"scaled by a downscaler":          {finding: verify.Finding{Changes: []verify.Change{set("spec.replicas", "pykube-ng"), set("spec.suspend", "kube-green")}}},
+		"scaled by a user":                {finding: verify.Finding{Changes: []verify.Change{set("spec.replicas", "kubectl")}}, lost: "spec.replicas"},
+		"suspended with the command flux": {finding: verify.Finding{Changes: []verify.Change{set("spec.suspend", "flux")}}, lost: "spec.suspend"},
+		"by Kubernetes":                   {finding: verify.Finding{Changes: []verify.Change{set("data.a", "kube-controller-manager")}}},
+		"only missing":                    {finding: verify.Finding{Changes: []verify.Change{set("data.a", "")}}},
+		"owners of this cluster":          {finding: verify.Finding{Changes: []verify.Change{set("metadata.ownerReferences[0]", "kubectl-edit")}}},
+		"one among others":                {finding: verify.Finding{Changes: []verify.Change{set("data.a", "refloat"), set("data.b", "kubectl-edit"), set("data.c", "")}}, lost: "data.b"},
+		"not comparable":                  {finding: verify.Finding{Incomparable: true}, lost: "none"},
+		"being deleted":                   {live: going, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}},
+		"disposable":                      {live: disposable, finding: verify.Finding{Changes: []verify.Change{set("data.a", "kubectl-edit")}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if test.live == nil {

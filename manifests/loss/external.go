@@ -29,6 +29,9 @@ func (j *judge) externalResources() []Item {
 		item := Item{What: Data, ID: l.ID, By: last(l.Writers), Outside: string(kind.Type)}
 		stays := kind.Stays(l.Object, j.namespaceAnnotations(l))
 		item.Class, item.Reason = j.orDisposable(l, "the drain deletes its external resource with all data (to keep it, set "+kind.Keep+")")
+		if stays == "" && kind.IsIdentity() && item.Class == Lost && !j.WaivesData(l.ID) {
+			stays = "it is an identity"
+		}
 		switch {
 		case stays != "" && item.Class == Lost && j.unfound(l, kind) != "":
 			item.Reason = j.unfound(l, kind)

@@ -65,6 +65,9 @@ func (j *judge) foreign(changes []verify.Change) []Field {
 		if c.Manager == "" || j.ours(c.Manager) || w.Kubernetes() && !c.Addition || ofThisCluster(c.Path) || slices.Contains(passing, c.Path) {
 			continue
 		}
+		if w.Program() && slices.Contains(scaling, c.Path) {
+			continue
+		}
 		out = append(out, Field{Path: c.Path, InGit: c.Rendered, Live: c.Live, By: writer(w)})
 	}
 	return out
@@ -87,6 +90,9 @@ func (c *Contents) lags(f verify.Finding) bool {
 func ofThisCluster(path string) bool {
 	return text.HasAnyPrefix(path, "metadata.ownerReferences", "metadata.finalizers")
 }
+
+// scaling has the fields with which downscalers and autoscalers stop or start workloads. They do that in the next cluster, too.
+var scaling = []string{"spec.replicas", "spec.suspend"}
 
 // passing contains fields that are only set temporarily, while a node is drained or a workload
 // is restarted.

@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -61,7 +62,7 @@ type judge struct {
 	Rules
 	Contents
 	byID    map[manifests.ID]*verify.Live
-	served  map[string]bool // names and addresses of the cluster's Services
+	hosts   index.Hosts
 	groups  map[Group]Group
 	preview *Preview
 	// mistakes are those of the manifests that are a loss.
@@ -72,6 +73,7 @@ type judge struct {
 func Judge(c Contents, rules Rules) *Preview {
 	j := &judge{
 		Rules: rules, Contents: c, byID: make(map[manifests.ID]*verify.Live, len(c.Live)), groups: map[Group]Group{},
+		hosts: index.Hosts{}, mistakes: losingMistakes(c.Manifests, rules.Kept),
 		preview: &Preview{ClusterID: c.ClusterID, At: rules.Now, Live: len(c.Live)},
 	}
 	if rules.MayBeNewer {
@@ -79,8 +81,10 @@ func Judge(c Contents, rules Rules) *Preview {
 	}
 	for i := range c.Live {
 		j.byID[c.Live[i].ID] = &c.Live[i]
+		if u := c.Live[i].Object; u != nil {
+			j.hosts.Add(u)
+		}
 	}
-	j.served, j.mistakes = servedAt(c.Live), losingMistakes(c.Manifests, j.Kept)
 	for i := range c.Live {
 		j.add(j.object(&c.Live[i]))
 	}
@@ -190,6 +194,9 @@ func (j *judge) extraClass(l *verify.Live) (Class, string) {
 	}
 	if ofHub(l) {
 		return InGit, "it is the account of a hub that was removed from the plan"
+	}
+	if l.ID.Name == manifests.DrainGuard && l.ID.Group == "admissionregistration.k8s.io" {
+		return Derived, "a drain has added it"
 	}
 	heldBack := l.Reason == verify.LeftAlone || l.Maker == manifests.Suspended
 	if !heldBack && j.takenOut(l) {

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -34,33 +35,16 @@ func (j *judge) caveatOfCSI(pv *unstructured.Unstructured, driver string) string
 // have the form //server/share.
 func (j *judge) caveatOfServer(address string) string {
 	host, _, _ := strings.Cut(strings.TrimLeft(address, "/"), "/")
-	name, _, _ := strings.Cut(host, ".svc")
-	if ofService(host) || j.served[name] {
+	if j.serves(host) {
 		return "it is served by a Service of the cluster (" + host + "), which is deleted too"
 	}
 	return ""
 }
 
-// servedAt returns the names and addresses of the Services in a cluster.
-func servedAt(live []verify.Live) map[string]bool {
-	out := map[string]bool{}
-	for _, l := range live {
-		if l.ID.GroupKind().String() != "Service" || l.Object == nil {
-			continue
-		}
-		out[l.ID.Name], out[l.ID.Name+"."+l.ID.Namespace] = true, true
-		for _, field := range []string{"clusterIPs", "externalIPs"} {
-			for _, address := range nested.Strings(l.Object.Object, "spec", field) {
-				out[address] = true
-			}
-		}
-		for _, ingress := range nested.Maps(l.Object.Object, "status", "loadBalancer", "ingress") {
-			for _, field := range []string{"ip", "hostname"} {
-				if address := nested.String(ingress, field); address != "" {
-					out[address] = true
-				}
-			}
-		}
-	}
-	return out
+// serves reports whether a host is in the cluster.
+func (j *judge) serves(host string) bool {
+	_, served := j.hosts.Serving(host)
+	ofService := strings.HasSuffix(host, ".svc") || strings.Contains(host, ".svc.cluster.local")
+	isService := func(l verify.Live) bool { return l.ID.Name == host && l.ID.GroupKind() == index.Service }
+	return served || ofService || slices.ContainsFunc(j.Live, isService)
 }

@@ -1,7 +1,6 @@
 package loss
 
 import (
-	"net/url"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -51,6 +51,7 @@ type Backup struct {
 // lack the last writes and no run restores them.
 func (j *judge) backedUp(claim manifests.ID) (covered bool, why string) {
 	b, protected := j.Backups[claim]
+	host := index.HostOf(b.Address)
 	switch {
 	case j.Backups == nil:
 		return false, "to back it up and restore it, set spec.data in the plan"
@@ -58,20 +59,8 @@ func (j *judge) backedUp(claim manifests.ID) (covered bool, why string) {
 		return false, "no backup tool of the repository protects it"
 	case b.WhyNot != "":
 		return false, b.By + " does not help: " + b.WhyNot
-	case ofCluster(b.Address, j.served):
+	case j.serves(host) || host != "" && !strings.ContainsAny(host, ".:"):
 		return false, b.By + " stores its backups in the cluster itself"
 	}
 	return true, "the next cluster restores it with " + b.By
-}
-
-// ofCluster reports whether an address belongs to a Service of the cluster.
-func ofCluster(address string, served map[string]bool) bool {
-	if !strings.Contains(address, "://") {
-		address = "//" + address
-	}
-	u, err := url.Parse(address)
-	if err != nil || u.Hostname() == "" {
-		return false
-	}
-	return ofService(u.Hostname()) || served[u.Hostname()] || !strings.ContainsAny(u.Hostname(), ".:")
 }

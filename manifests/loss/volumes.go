@@ -1,8 +1,6 @@
 package loss
 
 import (
-	"strings"
-
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -165,8 +163,3 @@ func (j *judge) storage(pv *unstructured.Unstructured) (driver, handle, caveat s
 }
 
 const onNode = "it is stored on a node, which is deleted with the cluster"
-
-// ofService reports whether a host name belongs to a Service.
-func ofService(host string) bool {
-	return strings.HasSuffix(host, ".svc") || strings.HasSuffix(host, ".svc.cluster.local")
-}

@@ -10,11 +10,11 @@ import (
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
-// Stuck returns the Deadlocks as an error, except those for which the cluster has the object from the start.
+// Stuck returns the Deadlocks as an error, except warnings and those for which the cluster has the object from the start.
 func (g *Graph) Stuck(existing []manifests.ID) error {
 	var stuck manifests.Problems
 	for _, d := range g.Deadlocks {
-		if !slices.Contains(existing, d.Missing) {
+		if d.Severity != manifests.Warning && !slices.Contains(existing, d.Missing) {
 			d.Message += ". Move the dependency to an earlier wave or unit"
 			stuck = append(stuck, d)
 		}
@@ -31,29 +31,41 @@ func (g *draft) deadlock(object, needs manifests.ID, format string, args ...any)
 
 func (o *declaredOrder) findDeadlocks() {
 	out := adjacency(o.graph.nodes(), o.graph.strong)
+	check := func(it *index.Item, needs manifests.ID, providers ...int) {
+		inTime := func(by int) bool {
+			return by >= 0 && (o.whyBefore(it.At, by) == "" || !o.graph.awaits(by, it.At, out))
+		}
+		if by := slices.Max(providers); by >= 0 && !slices.ContainsFunc(providers, inTime) {
+			o.graph.deadlock(it.ID, needs, "%s can never become ready: it needs %s, but %s", it.Where(), o.graph.name(by), o.whyBefore(it.At, by))
+		}
+	}
 	for _, w := range o.Workloads {
 		if !startsPods(w.Item) {
 			continue
 		}
-		inTime := func(by int) bool {
-			return by >= 0 && (o.whyBefore(w.At, by) == "" || !o.graph.awaits(by, w.At, out))
-		}
-		check := func(needs manifests.ID, providers ...int) {
-			by := slices.Max(providers)
-			if by < 0 || slices.ContainsFunc(providers, inTime) {
-				return
-			}
-			o.graph.deadlock(w.ID, needs, "%s can never become ready: it needs %s, but %s", w.Where(), o.graph.name(by), o.whyBefore(w.At, by))
-		}
 		for _, r := range workloads.References(w.Pod) {
 			if id := manifests.NewID(r.Kind, r.Namespace(w.ID.Namespace), r.Name); required(r) {
-				check(id, o.at(id, true), o.at(o.products.Maker(id)))
+				check(w.Item, id, o.at(id, true), o.at(o.products.Maker(id)))
 			}
 		}
 		if pool := o.nodePoolOf(w); pool >= 0 {
-			check(o.Items[pool].ID, pool)
+			check(w.Item, o.Items[pool].ID, pool)
 		}
 	}
+	for _, it := range o.Items {
+		for _, server := range o.serversOf(it) {
+			if awaitsHealth(it) {
+				check(it, o.Items[server].ID, server)
+			}
+		}
+	}
+	o.lateNetwork(out)
+}
+
+// awaitsHealth reports whether a run waits for the usual health of an object.
+func awaitsHealth(it *index.Item) bool {
+	r := it.Rules
+	return r == nil || !r.HealthIgnored && !r.Optional && r.Health == nil
 }
 
 func required(r workloads.Reference) bool {
@@ -62,7 +74,7 @@ func required(r workloads.Reference) bool {
 
 // startsPods reports whether the readiness of a workload certainly depends on a running pod.
 func startsPods(it *index.Item) bool {
-	if r := it.Rules; r != nil && (r.HealthIgnored || r.Optional || r.Health != nil) {
+	if !awaitsHealth(it) {
 		return false
 	}
 	spec := it.Spec

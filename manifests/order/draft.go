@@ -16,7 +16,9 @@ const (
 	firm strength = iota
 	handover
 	nesting
+	network
 	reference
+	startup
 	backend
 	governance
 	conversion

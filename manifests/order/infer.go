@@ -19,7 +19,9 @@ func infer(s *set, g *draft, declared *declaredOrder) {
 	for _, w := range s.Workloads {
 		g.prefer(w.At, s.nodePoolOf(w), Applied, reference, "nodes")
 	}
+	nodesFirst(s, g, declared)
 	startChecks(s, g)
+	ownCRDs(s, g, declared)
 	described(s, g)
 	accounts(s, g)
 	permissions(s, g)
@@ -40,12 +42,25 @@ func infer(s *set, g *draft, declared *declaredOrder) {
 // described makes objects wait for those that the file of a product names.
 func described(s *set, g *draft) {
 	for i, it := range s.Items {
+		for _, server := range s.serversOf(it) {
+			g.prefer(i, server, Applied, reference, "its server")
+		}
 		for _, after := range it.Facts().After {
 			for _, id := range after.IDs(it.Raw, it.ID.Namespace) {
 				g.prefer(i, s.at(id, true), Ready, reference, after.How)
 			}
 		}
 	}
+}
+
+// serversOf returns the objects behind the addresses that an object needs.
+func (s *set) serversOf(it *index.Item) (servers []int) {
+	for _, path := range it.Facts().Servers {
+		if id, certain := s.Hosts.Serving(index.HostOf(it.Text(path))); certain {
+			servers = append(servers, s.at(id, true))
+		}
+	}
+	return servers
 }
 
 // accounts makes ServiceAccounts wait for their image pull Secrets.

@@ -108,6 +108,18 @@ func startChecks(s *set, g *draft) {
 	}
 }
 
+// ownCRDs makes an operator wait for the CRDs that come with it. Otherwise it exits, and the kubelet delays its next start.
+func ownCRDs(s *set, g *draft, declared *declaredOrder) {
+	operators := s.Operators()
+	for _, crd := range s.CRDs {
+		for _, w := range operators[crd.Kind] {
+			if w.Origin.Unit == crd.By.Origin.Unit && declared.whyBefore(w.At, crd.By.At) == "" {
+				g.prefer(w.At, crd.By.At, Served, startup, "its CRD")
+			}
+		}
+	}
+}
+
 func (s *set) nodePoolOf(w *index.Workload) int {
 	if w.ID.Kind == "DaemonSet" { // it is ready without nodes
 		return -1

@@ -72,7 +72,7 @@ func (s *settler) dropCycles() {
 // These objects are always applied first, and this does not violate any declared order.
 func (s *settler) reportCycles(st strength, dropped []link) {
 	switch {
-	case st == interception || len(dropped) == 0:
+	case st == interception || st == network || st == startup || len(dropped) == 0:
 		return
 	case st == handover || st == nesting:
 		for _, l := range dropped {

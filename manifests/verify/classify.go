@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -42,6 +43,7 @@ const (
 // stray is a live object that was not rendered, with the fields that its class depends on.
 type stray struct {
 	id                  manifests.ID
+	uid                 types.UID
 	labels, annotations map[string]string
 	generateName        string
 	generation          int64
@@ -66,12 +68,17 @@ type classifier struct {
 	groups map[Group]Group
 	strays []stray
 	live   map[manifests.ID]*Live
-	// ownedMakers are the Flux and Argo CD objects that their owners create again.
-	ownedMakers []manifests.ID
+	// owned are the objects that their owners create again.
+	owned []manifests.ID
+	// custom has a reference to each custom resource, by its UID.
+	custom map[string]metav1.OwnerReference
 }
 
 func newClassifier(t *target) *classifier {
-	return &classifier{target: t, inventory: newInventoryCheck(t.Expected), groups: map[Group]Group{}, live: map[manifests.ID]*Live{}}
+	return &classifier{
+		target: t, inventory: newInventoryCheck(t.Expected),
+		groups: map[Group]Group{}, live: map[manifests.ID]*Live{}, custom: map[string]metav1.OwnerReference{},
+	}
 }
 
 // stray adds a live object of a list. whole is nil if only its metadata was read.
@@ -79,7 +86,7 @@ func (c *classifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, 
 	s := stray{
 		id:     manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.Namespace, Name: m.Name},
 		labels: m.Labels, annotations: m.Annotations, generateName: m.GenerateName, generation: m.Generation,
-		owned: len(m.OwnerReferences) > 0,
+		uid: m.UID, owned: len(m.OwnerReferences) > 0,
 	}
 	if whole != nil && controllers[r.Kind] == nil {
 		s.provisioner, s.subjects = nested.String(whole.Object, "provisioner"), nested.Maps(whole.Object, "subjects")
@@ -96,6 +103,9 @@ func (c *classifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, 
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if m.UID != "" && builtin.Lookup(s.id.GroupKind()) == nil {
+		c.custom[string(m.UID)] = metav1.OwnerReference{APIVersion: r.GroupVersion().String(), Kind: r.Kind, Name: m.Name, UID: m.UID}
+	}
 	if _, rendered := c.rendered(s.id); rendered {
 		c.listed(r, m, whole, Rendered, "it is in the repository")
 		return
@@ -103,9 +113,7 @@ func (c *classifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, 
 	if c.ownersExplain(s, m.OwnerReferences) {
 		// These are most objects, and they can be classified without the others.
 		c.group(Derived, byOwner, s.id)
-		if isMaker(s.id) {
-			c.ownedMakers = append(c.ownedMakers, s.id)
-		}
+		c.owned = append(c.owned, s.id)
 		c.listed(r, m, whole, Derived, byOwner)
 		return
 	}
@@ -144,7 +152,7 @@ func (c *classifier) sortOut() (extra []Finding, others []Group) {
 	for _, s := range c.strays {
 		known[s.id] = true
 	}
-	for _, id := range c.ownedMakers {
+	for _, id := range c.owned {
 		known[id] = true
 	}
 	c.addSubscribed(known)
@@ -166,6 +174,11 @@ func (c *classifier) sortOut() (extra []Finding, others []Group) {
 		}
 		if _, named := c.index[s.id]; named && class == Extra {
 			reason = LeftAlone
+		} else if input, found := c.inputOf(s, installed); found && class == Extra && reason == notInGit {
+			class, reason = Derived, "an operator creates it from a "+input.Kind
+			if s.live != nil {
+				s.live.Owners = append(slices.Clip(s.live.Owners), input)
+			}
 		}
 		if s.live != nil {
 			_, s.live.Maker, _ = makers.find(s)
@@ -232,6 +245,7 @@ const (
 )
 
 const (
+	notInGit    = "it is not in the repository"
 	byOwner     = "owned by another object"
 	addOn       = "a bootstrap Secret or an add-on"
 	ofNameless  = "created from a rendered object with metadata.generateName"
@@ -305,7 +319,7 @@ func classify(s stray, makers *makers, wanted map[manifests.ID]bool) (Class, str
 	if class, reason := ofOpenShift(s, known); reason != "" {
 		return class, reason
 	}
-	return Extra, "it is not in the repository"
+	return Extra, notInGit
 }
 
 // listed adds a live object to the listing. It returns nil if there is no listing. The

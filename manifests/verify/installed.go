@@ -4,13 +4,16 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 )
 
-// deployers are the field managers of tools that apply manifests. A CRD that one of them wrote was
+// deployers are the field managers of tools that write what a person has asked for. An object that one of them wrote was
 // installed outside the repository, or is left from an earlier commit.
-var deployers = []string{manifests.FieldManager, "helm", "helm-controller", "kustomize-controller", "argocd-controller", "Terraform"}
+var deployers = []string{manifests.FieldManager, "helm", "helm-controller", "kustomize-controller", "argocd-controller", "Terraform", "flux"}
 
 // deployed reports whether a field manager belongs to a user or to a tool that applies manifests.
 func deployed(manager string) bool { return ByHand(manager) || slices.Contains(deployers, manager) }
@@ -49,4 +52,23 @@ func (in installations) explains(s stray) bool {
 func definedGroup(id manifests.ID) (group string, ok bool) {
 	_, group, ok = strings.Cut(id.Name, ".")
 	return group, ok && id.GroupKind().String() == "CustomResourceDefinition.apiextensions.k8s.io"
+}
+
+// inputOf returns the object from which an operator has created a stray, although no owner reference says so. Either a label or an
+// annotation has its UID, or it is a manifest and the file of its product says what it creates. What a person has written has none.
+func (c *classifier) inputOf(s stray, in installations) (input metav1.OwnerReference, found bool) {
+	if len(s.managers) == 0 || slices.ContainsFunc(s.managers, deployed) {
+		return input, false
+	}
+	if maker, found := in.products.Maker(s.id); found {
+		return metav1.OwnerReference{APIVersion: maker.Group + "/", Kind: maker.Kind, Name: maker.Name}, true
+	}
+	for _, marks := range []map[string]string{s.labels, s.annotations} {
+		for _, value := range sortedmap.All(marks) {
+			if input, found = c.custom[value]; found && input.UID != s.uid {
+				return input, true
+			}
+		}
+	}
+	return input, false
 }

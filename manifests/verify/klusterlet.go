@@ -16,7 +16,7 @@ func Klusterlet() manifests.ID {
 var agentNamespaces = []string{"open-cluster-management-agent", "open-cluster-management-agent-addon"}
 
 // ofKlusterlet reports whether an object belongs to the agent. The next import does not bring back
-// what users wrote, so that never counts. Objects of ManifestWorks have an owner and need no rule.
+// what users wrote, so that never counts.
 func ofKlusterlet(s stray) bool {
 	if slices.ContainsFunc(s.managers, ByHand) {
 		return false

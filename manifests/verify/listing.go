@@ -45,7 +45,8 @@ type Live struct {
 	// Maker is what the commit says about the Flux or Argo CD object that applied the object.
 	Maker               manifests.Maker
 	Labels, Annotations map[string]string
-	Owners              []metav1.OwnerReference
+	// Owners also has the object from which an operator has created it without an owner reference.
+	Owners []metav1.OwnerReference
 	// Categories are the categories of the kind in the API server's discovery.
 	Categories []string
 	// Writers are the entries in managedFields, except those for the status.
@@ -65,6 +66,9 @@ type Writer struct {
 
 // ByHand reports whether a user made the change with a tool for manual changes.
 func (w Writer) ByHand() bool { return ByHand(w.Manager) }
+
+// Program reports whether a program made the change on its own, unlike a user or a tool that applies manifests.
+func (w Writer) Program() bool { return !deployed(w.Manager) }
 
 // Kubernetes reports whether a Kubernetes component made the change.
 func (w Writer) Kubernetes() bool { return components.Has(w.Manager) }

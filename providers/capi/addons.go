@@ -3,6 +3,11 @@ package capi
 import (
 	"context"
 	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -46,4 +51,32 @@ func (c *Catalog) AddOns(ctx context.Context, inc Incarnation, m *template.Manif
 		}
 	}
 	return objects, err
+}
+
+// addOnsReturn returns a RefusedError if a record that an add-on is installed would outlive the cluster. The Helm add-on
+// provider 0.6.4 keeps the HelmReleaseProxy of InstallOnce, and finds it by the name of the next cluster.
+func (c *Checks) addOnsReturn(ctx context.Context, line *lineage) error {
+	inc := line.inc
+	kinds, err := c.catalog.kinds(ctx)
+	at := slices.IndexFunc(kinds, func(kind schema.GroupVersionKind) bool { return kind.Kind == "HelmReleaseProxy" })
+	if at < 0 {
+		return err
+	}
+	var proxies unstructured.UnstructuredList
+	proxies.SetGroupVersionKind(kinds[at].GroupVersion().WithKind("HelmReleaseProxyList"))
+	ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: inc.Name}
+	if err := c.catalog.lister.List(ctx, &proxies, client.InNamespace(inc.Namespace), ofCluster); err != nil {
+		return fmt.Errorf("list HelmReleaseProxies: %w", err)
+	}
+	for _, proxy := range proxies.Items {
+		goes, err := line.allGo(ctx, proxy.GetOwnerReferences(), 0)
+		if err != nil {
+			return err
+		}
+		if !goes && nested.String(proxy.Object, "spec", "reconcileStrategy") == "InstallOnce" {
+			return refusedf(v1beta1.ReasonUnrecoverable, "%s outlives Cluster %s, so the next one would never get its chart. "+
+				"Move its HelmChartProxy into the cluster path, or use reconcileStrategy: Continuous; then delete this object", describe(&proxy), inc)
+		}
+	}
+	return nil
 }

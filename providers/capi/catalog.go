@@ -6,6 +6,10 @@ import (
 	"fmt"
 	"strings"
 
+	"k8s.io/apiextensions-apiserver/pkg/apihelpers"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -73,11 +77,14 @@ func (c *Catalog) kinds(ctx context.Context) ([]schema.GroupVersionKind, error) 
 			continue
 		}
 		gvk, err := mapper.KindFor(schema.GroupVersionResource{Group: group, Resource: resource})
-		if meta.IsNoMatchError(err) {
-			continue // the kind is defined but not served (yet)
+		if meta.IsNoMatchError(err) { // the mapper discovers a new version of a known API group only if it is asked for that version
+			gvk, err = c.definedBy(ctx, definition.Name)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("look up %s: %w", definition.Name, err)
+		}
+		if gvk.Empty() {
+			continue
 		}
 		mapping, err := mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
 		if err != nil {
@@ -88,6 +95,23 @@ func (c *Catalog) kinds(ctx context.Context) ([]schema.GroupVersionKind, error) 
 		}
 	}
 	return kinds, nil
+}
+
+// definedBy returns the kind of a CRD in a version that it serves. It is empty if the CRD is gone, or has never had objects.
+func (c *Catalog) definedBy(ctx context.Context, name string) (gvk schema.GroupVersionKind, _ error) {
+	var list unstructured.UnstructuredList
+	list.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinitionList"))
+	if err := c.lister.List(ctx, &list, client.MatchingFields{"metadata.name": name}); err != nil || len(list.Items) == 0 {
+		return gvk, err
+	}
+	var crd apiextensionsv1.CustomResourceDefinition
+	err := runtime.DefaultUnstructuredConverter.FromUnstructured(list.Items[0].Object, &crd)
+	for _, version := range crd.Spec.Versions {
+		if version.Served && apihelpers.IsCRDConditionTrue(&crd, apiextensionsv1.Established) {
+			gvk = schema.GroupVersionKind{Group: crd.Spec.Group, Version: version.Name, Kind: crd.Spec.Names.Kind}
+		}
+	}
+	return gvk, err
 }
 
 func (c *Catalog) clusterNamed(inc Incarnation) *unstructured.Unstructured {

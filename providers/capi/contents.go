@@ -103,6 +103,9 @@ func (c *Catalog) Contents(ctx context.Context, inc Incarnation) ([]Item, error)
 		if items[i].Owned, err = line.goes(ctx, found[i]); err != nil {
 			return nil, err
 		}
+		for _, owner := range found[i].OwnerReferences {
+			items[i].Message = cmp.Or(items[i].Message, line.held[owner.UID])
+		}
 	}
 	slices.SortFunc(items, func(a, b Item) int { return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Name, b.Name)) })
 	return items, nil

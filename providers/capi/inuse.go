@@ -6,6 +6,10 @@ import (
 	"maps"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -108,6 +112,22 @@ func (c *Checks) classExists(ctx context.Context, m *template.Manifests) error {
 		}
 		if err != nil && !apierrors.IsForbidden(err) {
 			return fmt.Errorf("read ClusterClass %s: %w", class, err)
+		}
+	}
+	return nil
+}
+
+// dataStoreExists returns an error if a control plane of Kamaji names a missing DataStore. Kamaji refuses only the
+// TenantControlPlane, which no dry run creates.
+func (c *Checks) dataStoreExists(ctx context.Context, m *template.Manifests) error {
+	for _, src := range m.Others {
+		name := nested.String(src.Object.Object, "spec", "dataStoreName")
+		if src.Object.GetKind() != "KamajiControlPlane" || name == "" {
+			continue
+		}
+		about := newMetadata(schema.GroupVersionKind{Group: "kamaji.clastix.io", Version: "v1alpha1", Kind: "DataStore"})
+		if err := c.clusters.Reader.Get(ctx, client.ObjectKey{Name: name}, about); apierrors.IsNotFound(err) {
+			return src.Errorf("spec.dataStoreName names DataStore %s, which does not exist; create it first", name)
 		}
 	}
 	return nil

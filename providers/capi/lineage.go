@@ -30,12 +30,14 @@ type lineage struct {
 	known map[types.UID]*metav1.PartialObjectMetadata
 	// verdicts has the results by the UID of the owner.
 	verdicts map[types.UID]bool
+	// held describes the owners that are being deleted, by UID.
+	held map[types.UID]string
 }
 
 func (c *Catalog) lineage(inc Incarnation) *lineage {
 	return &lineage{
 		reader: c.reader, mapper: c.client.RESTMapper(), inc: inc,
-		known: map[types.UID]*metav1.PartialObjectMetadata{}, verdicts: map[types.UID]bool{},
+		known: map[types.UID]*metav1.PartialObjectMetadata{}, verdicts: map[types.UID]bool{}, held: map[types.UID]string{},
 	}
 }
 
@@ -80,6 +82,7 @@ func (l *lineage) ownerGoes(ctx context.Context, ref metav1.OwnerReference, dept
 	}
 	if owner.DeletionTimestamp != nil {
 		l.verdicts[ref.UID] = true
+		l.held[ref.UID] = "its owner " + Item{Kind: ref.Kind, Name: ref.Name, Finalizers: owner.Finalizers}.String() + " still exists"
 		return true, nil
 	}
 	verdict, err := l.allGo(ctx, owner.OwnerReferences, depth+1)

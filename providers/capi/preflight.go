@@ -175,6 +175,9 @@ func (c *Checks) Obstacles(ctx context.Context, m *template.Manifests) error {
 			return err
 		}
 	}
+	if err := cmp.Or(c.addOnsReturn(ctx, line), c.dataStoreExists(ctx, m)); err != nil {
+		return err
+	}
 	if _, err := c.toAdopt(ctx, m, obs); err != nil {
 		return err
 	}

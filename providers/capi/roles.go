@@ -88,7 +88,13 @@ var roles = map[Role]rights{
 		rules: []rbacv1.PolicyRule{
 			own,
 			{APIGroups: []string{"apps"}, Resources: []string{"deployments", "statefulsets"}, Verbs: []string{"list", "watch", "patch"}},
-			{APIGroups: []string{"apps"}, Resources: []string{"replicasets"}, Verbs: []string{"list"}},
+			{
+				APIGroups:     []string{"admissionregistration.k8s.io"},
+				Resources:     []string{"validatingadmissionpolicies", "validatingadmissionpolicybindings"},
+				ResourceNames: []string{"refloat-drain"},
+				Verbs:         []string{"create", "patch", "delete"},
+			},
+			{APIGroups: []string{""}, Resources: []string{"persistentvolumeclaims"}, Verbs: []string{"create"}}, // for a dry run
 			{APIGroups: []string{""}, Resources: []string{"services", "persistentvolumeclaims", "pods"}, Verbs: []string{"list", "watch", "delete"}},
 			{APIGroups: []string{""}, Resources: []string{"persistentvolumes"}, Verbs: []string{"list", "watch"}},
 			{APIGroups: []string{""}, Resources: []string{"namespaces"}, Verbs: []string{"list"}}, // their annotations can have deletion policies

@@ -6,6 +6,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
@@ -13,18 +14,18 @@ import (
 // keys, and a RefusedError if a Secret with keys would outlive the observed cluster.
 func (c *Checks) Rotates(ctx context.Context, obs Observation, m *template.Manifests) error {
 	for _, src := range m.Others {
-		if template.SigningKeyIn(src.Object) == m.Name {
+		if m.HasSigningKey(src.Object) {
 			return src.Errorf("has a private key of the cluster, but spec.cluster.ca is Rotate. " +
 				"Remove the Secret from the repository; to use your own keys, set the field to Keep and create it on the management cluster")
 		}
 	}
 	line := c.catalog.lineage(obs.Incarnation)
-	for _, purpose := range template.SigningKeys {
-		live, err := c.catalog.identitySecret(ctx, obs.Namespace, obs.Name, string(purpose))
+	for purpose, key := range sortedmap.All(template.SigningKeys) {
+		live, err := c.catalog.identitySecret(ctx, obs.Namespace, obs.Name, purpose)
 		if err != nil {
 			return err
 		}
-		if live == nil || len(live.Data[secret.TLSKeyDataName]) == 0 {
+		if live == nil || len(live.Data[key]) == 0 {
 			continue
 		}
 		// Some providers generate the keys through a kind that Refloat may not read, as Kamaji does. If such

@@ -166,6 +166,8 @@ func list() []line {
 		{name: teardown.CheckLoss, do: roomForSnapshot, in: plans},
 		{name: teardown.CheckLoss, do: asItRuns, in: plans, needs: rendered | management, limit: lossTimeout},
 		{name: checkOldCluster, do: namesOfOthers, in: plans, needs: rendered},
+		{name: "Jobs", do: jobsRunAgain, in: plans, needs: rendered},
+		{name: "Standby", do: actsTwice, in: plans, needs: rendered},
 		{name: "RecoveryTime", do: recoveredInTime, in: plans},
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 // planLimit limits all checks of a plan. Those that were not made by then are unknown.
@@ -37,7 +38,7 @@ func (c *Checker) CheckPlan(ctx context.Context, plan *v1beta1.RecoveryPlan, sin
 	v.Deletes = s.deletion.Summary()
 	if m := s.Manifests; m != nil {
 		v.Commit, v.Objects = m.Rendered.Commit, len(m.Rendered.State)
-		v.Volumes = volumesOf(m)
+		v.Volumes, v.CloudResources = volumesOf(m), drain.Named(m.Rendered.State)
 	}
 	if v.Passed() != "" {
 		addTo(&v, line{name: checkRecoveryPoint, do: storeWhatRuns, limit: lossTimeout}.make(ctx, s))

@@ -75,7 +75,7 @@ func TestLeftoverCollides(t *testing.T) {
 			if !test.collides && f != nil || test.collides && (f == nil || f.Reason != "LeftoverCollides" || f.Phase != v1beta1.PhasePreflight) {
 				t.Fatalf("failure %+v, want a collision: %t", f, test.collides)
 			}
-			if test.collides && !strings.Contains(f.Message, "LoadBalancer 192.0.2.1 may still be in use by Service shop/web of a deleted Cluster (run down, ") {
+			if test.collides && !strings.Contains(f.Message, "LoadBalancer 192.0.2.1 may still be in use by a deleted Cluster (run down, ") {
 				t.Errorf("it says %q", f.Message)
 			}
 			if test.collides && !strings.Contains(f.Message, "but Service shop/web (state/web.yaml:3) requests it in spec.loadBalancerIP; nothing was deleted. Release it by hand") {

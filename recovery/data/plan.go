@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 	"github.com/refloat-dev/refloat/manifests/order"
@@ -206,8 +207,21 @@ func (p *Plan) InDrill(drilled []manifests.Object, namespaces []string) (*Plan, 
 // Describe returns a sentence for each claim and database of the manifests: in kept if a source keeps it, and
 // otherwise in lost.
 func (p *Plan) Describe() (kept, lost []string) {
+	hosts := index.Hosts{}
+	for _, u := range p.objects {
+		hosts.Add(u)
+	}
+	inside := map[*source]bool{}
+	for _, s := range p.sources {
+		var address string
+		_ = s.tool.Address.Into(&address, p.inGit(s)) // the check for losses reports the error
+		if by, served := hosts.Serving(index.HostOf(address)); served {
+			inside[s] = true
+			lost = append(lost, fmt.Sprintf("%s stores its backups in the cluster itself, behind %s, so they keep nothing", s, by))
+		}
+	}
 	for _, v := range volumesOf(p.objects) {
-		if protected := p.volume(key(v.claim)); protected != nil {
+		if protected := p.volume(key(v.claim)); protected != nil && !inside[protected.source] {
 			kept = append(kept, fmt.Sprintf("claim %s is kept by %s", key(v.claim), protected.source))
 		} else {
 			lost = append(lost, "no backup tool of the repository keeps claim "+key(v.claim))
@@ -216,7 +230,7 @@ func (p *Plan) Describe() (kept, lost []string) {
 	for _, u := range p.objects {
 		id := manifests.IDOf(u)
 		switch tool, s := kinds.Of(id.GroupKind()).Backup, p.source(id.String()); {
-		case tool == nil || !tool.Database:
+		case tool == nil || !tool.Database || inside[s]:
 		case s == nil:
 			lost = append(lost, id.String()+" has no archive that a run can restore")
 		case s.standby:

@@ -321,6 +321,7 @@ func TestReasonsToWait(t *testing.T) {
 		{deleting(&capi.Item{}, false), v1beta1.ReasonDeletionBlocked},
 		{deleting(&capi.Item{Reason: v1beta1.ReasonDeletionHook}, false), v1beta1.ReasonDeletionHook},
 		{left(capi.Item{Owned: true}), v1beta1.ReasonLeftovers},
+		{in(rebuilding, v1beta1.PhaseTeardown, requested, gone(capi.Item{Kind: "Secret"}), cluster(func(c *recovery.Cluster) { c.AnswersAt = "https://a" })), v1beta1.ReasonLeftovers},
 		{left(capi.Item{Owned: true, InUse: true}), v1beta1.ReasonClassInUse},
 		{left(capi.Item{Deleting: true, Finalizers: []string{"example.com/held"}}), v1beta1.ReasonDeletionBlocked},
 	} {

@@ -41,7 +41,7 @@ func TestCollide(t *testing.T) {
 		waivers []v1beta1.LossWaiver
 		want    string
 	}{
-		"address":                 {left: lb, state: service, want: "LoadBalancer 192.0.2.1 may still be in use by Service shop/old of a deleted Cluster (run r, 2026-11-23T09:00:00Z), but Service shop/web (a.yaml:1) requests it in spec.loadBalancerIP"},
+		"address":                 {left: lb, state: service, want: "LoadBalancer 192.0.2.1 may still be in use by a deleted Cluster (run r, 2026-11-23T09:00:00Z), but Service shop/web (a.yaml:1) requests it in spec.loadBalancerIP"},
 		"of no cluster":           {left: lb, state: ingress},
 		"waived":                  {left: lb, state: service, waivers: waived("192.0.2.1", t0.Add(time.Hour))},
 		"waived, over":            {left: lb, state: service, waivers: waived("192.0.2.1", t0), want: "192.0.2.1"},

@@ -122,7 +122,7 @@ func TestVersionsOfControlPlanes(t *testing.T) {
 		"OtherControlPlane":             {"version: 4.19.2", ""},
 		"KThreesControlPlane":           {"version: v1.34.3+k3s1", "v1.34.3+k3s1"},
 		"RKE2ControlPlane":              {"version: v1.34.3+rke2r1", "v1.34.3+rke2r1"},
-		"K0smotronControlPlane":         {"version: v1.34.3-k0s.0", "v1.34.3+k0s.0"},
+		"K0smotronControlPlane":         {"version: v1.34.3-k0s.0, storage: {etcd: {autoDeletePVCs: true}}", "v1.34.3+k0s.0"},
 		"KamajiControlPlane":            {"version: 1.34.3", "v1.34.3"},
 	} {
 		file := oneCluster + "spec: {controlPlaneRef: {kind: " + kind + ", name: '${CLUSTER_NAME}'}}\n" + providerObject(kind, "{"+test[0]+"}")

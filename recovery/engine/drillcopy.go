@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/labels"
+
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -28,6 +30,9 @@ type drillCopy struct {
 	// name and liveName are those of the drill's cluster and the real one. moved is the result of template.MovedEndpoints.
 	name, liveName string
 	moved          map[string]string
+	// labels are those of the drill's Cluster. foreign are the shared objects of other products that select it.
+	labels  labels.Set
+	foreign []template.Source
 }
 
 func newCopy(cluster *ClusterPath, liveName string, o drill.Options) *drillCopy {
@@ -42,7 +47,12 @@ func newCopy(cluster *ClusterPath, liveName string, o drill.Options) *drillCopy 
 	for _, src := range c.sources {
 		c.Elsewhere = append(c.Elsewhere, manifests.IDOf(src.Object))
 		if src.Object.GetKind() == "Cluster" {
-			c.name = src.Object.GetName()
+			c.name, c.labels = src.Object.GetName(), src.Object.GetLabels()
+		}
+	}
+	for _, src := range cluster.Live {
+		if c.selectedBy(src.Object) != "" {
+			c.foreign, c.Elsewhere = append(c.foreign, src), append(c.Elsewhere, manifests.IDOf(src.Object))
 		}
 	}
 	for _, f := range c.files {
@@ -93,13 +103,16 @@ func (c *drillCopy) moveEndpoints(r *drill.Result) (refusals manifests.Problems)
 
 // checkSources asks for consent to what the cluster path does outside of the drill, and no rule can change.
 func (c *drillCopy) checkSources(r *drill.Result) (refusals manifests.Problems) {
-	for _, src := range c.sources {
+	for _, src := range slices.Concat(c.sources, c.foreign) {
 		id, why := manifests.IDOf(src.Object), ""
 		if where, resource := template.Borrowed(src); where != "" {
 			why = fmt.Sprintf("uses the existing resource %s (%s), which the provider changes and does not restore", resource, where)
 		}
 		if chart := nested.String(src.Object.Object, "spec", "chartName"); chart != "" && !c.needsChart(chart, src.Object) {
 			why = "installs chart " + chart + ", to which the rules of the drill cannot be applied"
+		}
+		if selector := c.selectedBy(src.Object); selector != "" {
+			why = "selects the copy by its labels (" + selector + "), and installs what the rules of the drill do not reach"
 		}
 		switch {
 		case why == "":
@@ -206,4 +219,13 @@ func (c *drillCopy) write(objects []manifests.Object, firstFile map[string]strin
 		}
 	}
 	return nil
+}
+
+// selectedBy returns the selector with which an object outside of Cluster API selects the Cluster of the drill; empty if it does not.
+func (c *drillCopy) selectedBy(u *unstructured.Unstructured) string {
+	selector, valid := manifests.ParseSelector(nested.Map(u.Object, "spec", "clusterSelector"))
+	if !valid || selector == nil || template.InClusterAPI(u.GroupVersionKind().Group) || !selector.Matches(c.labels) {
+		return ""
+	}
+	return selector.String()
 }

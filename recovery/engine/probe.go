@@ -28,6 +28,7 @@ func (e *engine) Probe(ctx context.Context, request RenderRequest, each time.Dur
 func LintPlan(in *lint.Input, plan v1beta1.RecoveryPlanSpec, cluster []template.Source) {
 	in.Planned, in.KeepsKeys = true, plan.Cluster.CA == v1beta1.CAKeep && !template.Managed(cluster)
 	in.Announces, in.Kept = recovery.Announces(plan), recovery.KeptSecrets(plan)
+	in.NodesUnready = recovery.MinReadyNodes(plan) == 0
 }
 
 func (e *engine) lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {

@@ -213,7 +213,18 @@ func TestOCM(t *testing.T) {
 	fails(t, ocm(v1beta1.Hub{ObjectName: "foreign"}), v1beta1.CallRegister, "does not belong to this plan")
 	manual := ocm(v1beta1.Hub{ObjectName: "manual", Import: v1beta1.HubImportNone})
 	manual.Workload = func(context.Context) (*rest.Config, error) { return nil, errors.New("credentials were created") }
-	fails(t, manual, v1beta1.CallRegister, "HubAcceptedManagedCluster")
+	imported := func() (*unstructured.Unstructured, error) { // as the importer of OCM 1.3.1 does
+		condition := `{"type":"` + ocmImported + `","status":"True","reason":"Test","message":"","lastTransitionTime":"2026-01-01T00:00:00Z"}`
+		return clusters.Patch(t.Context(), "manual", types.MergePatchType, []byte(`{"status":{"conditions":[`+condition+`]}}`), metav1.PatchOptions{}, "status")
+	}
+	for _, stays := range []bool{false, true} { // only the first attempt for a cluster asks for another import
+		_, err := imported()
+		must(t, err)
+		fails(t, manual, v1beta1.CallRegister, "HubAcceptedManagedCluster")
+		if u, err := clusters.Get(t.Context(), "manual", metav1.GetOptions{}); err != nil || isTrue(u, ocmImported) != stays {
+			t.Errorf("the condition of the importer stays: %t, want %t (%v)", !stays, stays, err)
+		}
+	}
 
 	// The first cluster.
 	r := ocm(v1beta1.Hub{Labels: map[string]string{"tier": "dev", ocmClusterSet: "europe"}})

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -28,6 +29,7 @@ const (
 	ocmDisableImport   = "import.open-cluster-management.io/disable-auto-import"
 	ocmImmediateImport = "import.open-cluster-management.io/immediate-import"
 	ocmImportSecret    = "auto-import-secret"
+	ocmImported        = "ManagedClusterImportSucceeded"
 	ocmLease           = "managed-cluster-lease"
 )
 
@@ -108,6 +110,9 @@ func (s *session) label(cluster *unstructured.Unstructured) {
 
 // editManagedCluster makes the changes of the step, in memory and on the hub.
 func (s *session) editManagedCluster(ctx context.Context, cluster *unstructured.Unstructured) error {
+	if err := s.forgetImport(ctx, cluster); err != nil {
+		return err
+	}
 	before := cluster.DeepCopy()
 	var err error
 	switch {
@@ -128,6 +133,29 @@ func (s *session) editManagedCluster(ctx context.Context, cluster *unstructured.
 	}
 	_, err = s.dynamic.Resource(managedClusters).Update(ctx, cluster, metav1.UpdateOptions{})
 	return failed("update", "ManagedCluster "+cluster.GetName(), err)
+}
+
+// forgetImport removes the condition by which the hub's own importer skips a name that it has imported before (OCM 1.3.1).
+// It does so once for each new cluster, before startImport.
+func (s *session) forgetImport(ctx context.Context, cluster *unstructured.Unstructured) error {
+	started := cluster.GetAnnotations()[keys.AnnotationImported] == string(s.UID)+s.Again
+	if s.Step != v1beta1.CallRegister || s.Hub.Import != v1beta1.HubImportNone || started || !isTrue(cluster, ocmImported) {
+		return nil
+	}
+	if err := s.Guard(ctx); err != nil {
+		return err
+	}
+	status := nested.Map(cluster.Object, "status")
+	conditions, _ := status["conditions"].([]any)
+	status["conditions"] = slices.DeleteFunc(conditions, func(c any) bool {
+		fields, _ := c.(map[string]any)
+		return fields["type"] == ocmImported
+	})
+	updated, err := s.dynamic.Resource(managedClusters).UpdateStatus(ctx, cluster, metav1.UpdateOptions{})
+	if err == nil {
+		*cluster = *updated
+	}
+	return failed("update the status of", "ManagedCluster "+cluster.GetName(), err)
 }
 
 // startImport gives the hub a kubeconfig, and changes the ManagedCluster in memory so that the hub
@@ -284,6 +312,10 @@ func (s *session) ocmRights() []right {
 	rights = append(rights, joinRights(s.found, s.Hub.Labels[ocmClusterSet])...)
 	if s.Hub.Import != v1beta1.HubImportNone {
 		rights = append(rights, rightTo("create", secretsResource, name, ""), rightTo("update", secretsResource, name, ocmImportSecret))
+	} else if found, ok := s.found.(*unstructured.Unstructured); ok && isTrue(found, ocmImported) {
+		status := rightTo("update", managedClusters, "", name)
+		status.Subresource = "status"
+		rights = append(rights, status)
 	}
 	return rights
 }

@@ -123,6 +123,9 @@ func leftovers(o recovery.Observation) recovery.Decision {
 			Waiting: "leftovers to be deleted: " + recovery.Some(going),
 			Again:   recovery.LookAgain,
 		}
+	case o.Cluster.AnswersAt != "":
+		waiting := "the API server of the deleted Cluster to stop; it still answers at " + o.Cluster.AnswersAt
+		return recovery.Decision{Action: recovery.Wait, Reason: v1beta1.ReasonLeftovers, Waiting: waiting, Again: recovery.LookAgain}
 	case len(staying) > 0:
 		// Nothing will ever delete these objects, because none of their owners is being deleted.
 		// Refloat must not delete them either, because it did not create them.

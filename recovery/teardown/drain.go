@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
@@ -195,8 +196,9 @@ func RecordResumed(run *v1beta1.RecoveryRun, err error, now time.Time) {
 		record.Message = text.Shorten(message, recovery.MaxMessage)
 		return
 	}
-	record.Message = fmt.Sprintf("stopped workloads could not be restarted (%v): if the cluster stays, scale up those with the annotation %s",
-		err, keys.AnnotationReplicasBeforeTeardown)
+	record.Message = fmt.Sprintf("stopped workloads could not be restarted (%v): if the cluster stays, "+
+		"delete ValidatingAdmissionPolicy %s, and scale up those with the annotation %s",
+		err, manifests.DrainGuard, keys.AnnotationReplicasBeforeTeardown)
 	if fault := recovery.AsFault(err); fault != nil && fault.Reason == v1beta1.ReasonDrainInterrupted {
 		record.Message = fault.Message
 	} else if recovery.BacksUp(recovery.ScopeOf(run)) {

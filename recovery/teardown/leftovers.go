@@ -46,7 +46,7 @@ func LeftBy(run *v1beta1.RecoveryRun) (left []v1beta1.RecordedLeftover) {
 	}
 	for _, l := range deletion.Drain.Left {
 		if collides(l) {
-			left = append(left, v1beta1.RecordedLeftover{Kind: l.Kind, ID: l.ID, Object: l.Object, Run: run.Name, LeftAt: *at})
+			left = append(left, v1beta1.RecordedLeftover{Kind: l.Kind, ID: l.ID, Run: run.Name, LeftAt: *at})
 		}
 	}
 	return left
@@ -78,8 +78,8 @@ func Collide(left []v1beta1.RecordedLeftover, state []manifests.Object, waivers 
 		}
 		for _, i := range asking {
 			if w := drain.Asks(wants[i], l.Kind, l.ID); w != nil {
-				out = append(out, fmt.Sprintf("%s %s may still be in use by %s of a deleted Cluster (run %s, %s), but %s (%s) requests it in %s",
-					l.Kind, l.ID, l.Object, l.Run, text.Timestamp(l.LeftAt), state[i].ID(), state[i].Origin, w.Field))
+				out = append(out, fmt.Sprintf("%s %s may still be in use by a deleted Cluster (run %s, %s), but %s (%s) requests it in %s",
+					l.Kind, l.ID, l.Run, text.Timestamp(l.LeftAt), state[i].ID(), state[i].Origin, w.Field))
 			}
 		}
 	}

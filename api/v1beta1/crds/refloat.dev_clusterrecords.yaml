@@ -441,11 +441,6 @@ spec:
                         found that it was gone.
                       format: date-time
                       type: string
-                    object:
-                      description: Object in the cluster that the resource belonged
-                        to.
-                      maxLength: 512
-                      type: string
                     run:
                       description: Run that deleted the cluster.
                       maxLength: 253
@@ -454,7 +449,6 @@ spec:
                   - id
                   - kind
                   - leftAt
-                  - object
                   - run
                   type: object
                 maxItems: 256

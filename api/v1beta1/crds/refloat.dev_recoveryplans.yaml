@@ -1654,6 +1654,16 @@ spec:
                     description: CheckedAt is when the plan was last checked.
                     format: date-time
                     type: string
+                  cloudResources:
+                    description: CloudResources has a digest for each cloud resource
+                      that the manifests name. The drains of other plans leave those
+                      alone.
+                    items:
+                      maxLength: 12
+                      type: string
+                    maxItems: 4096
+                    type: array
+                    x-kubernetes-list-type: atomic
                   commit:
                     description: Commit that was rendered. It is empty if none could
                       be rendered.

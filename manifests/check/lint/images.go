@@ -26,49 +26,40 @@ func registryHost(image string) string {
 // registries finds images from a registry that the repository itself deploys. A new cluster
 // cannot pull them before the registry runs.
 func registries(c *checker) {
-	hosts := servedHosts(c)
 	for _, w := range c.workloads {
 		for _, x := range containers(w) {
 			image := nested.String(x.raw, "image")
-			host := registryHost(image)
-			if host == "" {
+			id, certain := c.Hosts.Serving(registryHost(image))
+			by := c.Get(id)
+			if by == nil {
 				continue
 			}
 			f := finding{rule: "image-from-own-registry", subject: image}
-			by := hosts[host]
-			if by == nil {
-				_, parent, _ := strings.Cut(host, ".")
-				if by = hosts["*."+parent]; by == nil || parent == "" {
-					continue
-				}
+			if !certain {
 				f.severity = Warning
 			}
-			f.message = fmt.Sprintf("%s runs image %s, whose registry is served through %s (%s) of the same repository",
-				x.name, image, by.ID, by.Origin)
+			f.message = fmt.Sprintf("%s runs image %s, whose registry is served through %s of the same repository", x.name, image, by.Where())
 			c.report(w.Item, f)
 		}
 	}
+	ownSources(c)
 }
 
-// servedHosts returns the host names that the repository serves, with the object that defines each.
-func servedHosts(c *checker) map[string]*item {
-	out := map[string]*item{}
-	add := func(it *item, names ...string) {
-		for _, n := range names {
-			if n = strings.ToLower(strings.TrimSuffix(strings.TrimSpace(n), ".")); n != "" && n != "*" && out[n] == nil {
-				out[n] = it
+// ownSources does the same for Git repositories and charts.
+func ownSources(c *checker) {
+	all := groups{}
+	for _, it := range c.Items {
+		for _, path := range []kinds.Path{it.Facts().Repository, "spec.source.repoURL", "spec.sources.repoURL"} {
+			for _, address := range path.Strings(it.Raw) {
+				host := index.HostOf(address)
+				if id, certain := c.Hosts.Serving(host); certain {
+					all.add(it, finding{rule: "source-in-own-cluster", subject: host, once: true,
+						message: fmt.Sprintf("%s, the source of {}, is served through %s of the same repository", host, c.Get(id).Where())})
+				}
 			}
 		}
 	}
-	for _, it := range c.Items {
-		add(it, it.Facts().Hosts.Strings(it.Raw)...)
-	}
-	for _, it := range c.OfKind(index.Service) {
-		short := it.ID.Name + "." + it.ID.Namespace
-		add(it, short, short+".svc", short+".svc.cluster.local")
-		add(it, kinds.AnnotatedHosts(it.Annotations)...)
-	}
-	return out
+	all.report(c)
 }
 
 // imageNames finds images whose name the kubelet refuses.

@@ -61,6 +61,8 @@ type Input struct {
 	// Planned is true if there is a plan. KeepsKeys is true if it gives the next cluster the same CA keys, and
 	// Announces if it tells a hub about that cluster.
 	Planned, KeepsKeys, Announces bool
+	// NodesUnready is true if the plan applies the manifests before any node is ready.
+	NodesUnready bool
 	// Kept are the Secrets of spec.keptSecrets.
 	Kept []manifests.ID
 }

@@ -31,8 +31,14 @@ func deadlocks(c *checker, graph *order.Graph) {
 	for _, d := range graph.Deadlocks {
 		it, needed := c.Get(d.Object), c.Get(d.Missing)
 		inWaves := needed != nil && it != nil && needed.Origin.Unit == it.Origin.Unit && blocking[d.Missing.GroupKind()]
+		if d.Severity == Warning && c.in.Planned { // it is about the network, and the plan knows whether the cluster has one
+			if !c.in.NodesUnready {
+				continue
+			}
+			d.Severity = Error
+		}
 		if it != nil && !inWaves && !c.bootstrapSecrets[d.Missing] {
-			c.report(it, finding{rule: "order-deadlock", subject: d.Missing.String(), message: d.Message})
+			c.report(it, finding{rule: "order-deadlock", severity: d.Severity, subject: d.Missing.String(), message: d.Message})
 		}
 	}
 }

@@ -3,11 +3,6 @@ package unpulled
 import (
 	"slices"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
-	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -26,7 +21,7 @@ func usersOf(x *index.Index, made *generated.Index) map[int][]int {
 			}
 		}
 	}
-	operators := operatorsOf(x)
+	operators := x.Operators()
 	for _, it := range x.Items {
 		servers := operators[it.ID.GroupKind()]
 		for _, service := range it.Services() {
@@ -38,31 +33,4 @@ func usersOf(x *index.Index, made *generated.Index) map[int][]int {
 		}
 	}
 	return users
-}
-
-// operatorsOf returns the workloads that may write the status of each custom kind. Rules for all API
-// groups do not count, because tools such as Flux have them without being the operator.
-func operatorsOf(x *index.Index) map[schema.GroupKind][]*index.Workload {
-	rules := map[manifests.ID][]map[string]any{}
-	for _, binding := range x.OfKind(index.RoleBinding, index.ClusterRoleBinding) {
-		if role := x.Get(binding.Role()); role != nil {
-			for account := range binding.Accounts() {
-				rules[account] = append(rules[account], role.WriteRules()...)
-			}
-		}
-	}
-	all := map[schema.GroupKind][]*index.Workload{}
-	for _, crd := range x.CRDs {
-		status := []string{crd.Plural + "/status", "*", "*/status"}
-		writes := func(rule map[string]any) bool {
-			return slices.Contains(nested.Strings(rule, "apiGroups"), crd.Kind.Group) && text.Overlap(nested.Strings(rule, "resources"), status)
-		}
-		for _, w := range x.Workloads {
-			// The pods of Jobs do not keep running.
-			if w.ID.Group != "batch" && slices.ContainsFunc(rules[w.Account()], writes) {
-				all[crd.Kind] = append(all[crd.Kind], w)
-			}
-		}
-	}
-	return all
 }

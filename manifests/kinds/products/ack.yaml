@@ -45,6 +45,12 @@ kinds:
           why: its annotation services.k8s.aws/deletion-policy is retain
         - when: annotations[?'services.k8s.aws/deletion-policy'].or(namespaceAnnotations[?group + '/deletion-policy']).orValue('') == 'retain'
           why: the deletion-policy annotation of its namespace is retain
+  - match: [Role.iam.services.k8s.aws]
+    mistakes:
+      - rule: kept-but-not-found
+        when: "!['services.k8s.aws/adoption-policy', 'services.k8s.aws/read-only', 'services.k8s.aws/deletion-policy', 'refloat.dev/disposable'].exists(key, key in annotations)"
+        message: is a role, which a teardown keeps, but it is not adopted, so the controller of the next cluster stops at it
+        fix: 'Add the annotation services.k8s.aws/adoption-policy: adopt-or-create.'
 ---
 image: public.ecr.aws/aws-controllers-k8s/s3-controller
 want:

@@ -1,4 +1,5 @@
 name: Argo CD
+ran: 3.4.3
 source: github.com/argoproj/argo-cd; only the image and kind of argocd-image-updater were checked, at commit de2cfec6
 # What an Application renders is code, in manifests/gitops/argocd.
 pruners:

@@ -1,4 +1,5 @@
 name: Barman Cloud plugin
+ran: 0.15.0
 source: github.com/cloudnative-pg/plugin-barman-cloud, v0.14.0
 kinds:
   # The file of CloudNativePG compares the names of ObjectStores. Here, one archive has two names, or one side is built in.

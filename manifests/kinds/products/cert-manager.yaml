@@ -1,4 +1,5 @@
 name: cert-manager
+ran: 1.21.3
 source: github.com/cert-manager
 caAnnotations: [cert-manager.io/inject-ca-from, cert-manager.io/inject-ca-from-secret, cert-manager.io/inject-apiserver-ca]
 caGroup: cert-manager.io

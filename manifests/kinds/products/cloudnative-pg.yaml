@@ -1,4 +1,5 @@
 name: CloudNativePG
+ran: 1.30.2
 source: github.com/cloudnative-pg/cloudnative-pg 1.30.2, and its Barman Cloud plugin 0.15.0
 controllers:
   - images: [cloudnative-pg, plugin-barman-cloud]

@@ -1,4 +1,5 @@
 name: Cluster API
+ran: 1.14.2
 source: github.com/kubernetes-sigs/cluster-api
 controllers:
   - images: [cluster-api-*controller*, capi-*]

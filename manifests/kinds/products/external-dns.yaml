@@ -1,4 +1,5 @@
 name: external-dns
+ran: 0.22.0
 source: github.com/kubernetes-sigs/external-dns, v0.22.0
 # v0.22.0 changed the default prefix.
 hostAnnotations:

@@ -18,7 +18,9 @@ kinds:
     readsSecrets: true
   - match: [ExternalSecret.external-secrets.io]
     creates:
-      - {kind: Secret, names: ["{spec.target.name}", "{metadata.name}"]}
+      - kind: Secret
+        names: ["{spec.target.name}", "{metadata.name}"]
+        when: "!(spec.?target.creationPolicy.orValue('') in ['Merge', 'None'])"
   - match: [ClusterExternalSecret.external-secrets.io]
     creates:
       - {kind: Secret, names: ["{spec.externalSecretSpec.target.name}", "{spec.externalSecretName}", "{metadata.name}"], namespaces: ["*"]}
@@ -119,6 +121,7 @@ kinds:
         fix: If anything outside depends on it, keep it in a store, and read it from there.
   # A server that is a Service of the cluster is created again with it.
   - match: [SecretStore.external-secrets.io, ClusterSecretStore.external-secrets.io]
+    servers: [spec.provider.vault.server, spec.provider.openBao.server, spec.provider.onepassword.connectHost, spec.provider.infisical.hostAPI]
     mistakes:
       - rule: trusts-old-cluster
         when: >-

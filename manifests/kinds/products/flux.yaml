@@ -1,4 +1,5 @@
 name: Flux
+ran: kustomize-controller 1.9.4, helm-controller 1.6.3, source-controller 1.9.5
 source: github.com/fluxcd/flux2
 # What a Kustomization or HelmRelease renders is code, in manifests/gitops/flux.
 pruners:

@@ -1,6 +1,5 @@
 name: kro
 source: github.com/kubernetes-sigs/kro v0.9.4
-ownerLabels: [kro.run/instance-id]
 kinds:
   - match: [ResourceGraphDefinition.kro.run]
     health: {conditions: [Ready]}

@@ -1,4 +1,5 @@
 name: Kubernetes
+ran: 1.36.3
 source: github.com/kubernetes/kubernetes
 addOnLabels: [addonmanager.kubernetes.io/mode]
 kinds:

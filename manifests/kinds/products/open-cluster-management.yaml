@@ -4,6 +4,10 @@ source: github.com/open-cluster-management-io
 # - recovery/hub/ocm.go registers a cluster with a hub.
 # - manifests/verify/klusterlet.go recognizes the objects of its agent.
 kinds:
+  # With deleteOption Orphan, the agent sets no owner (1.3.1).
+  - match: ["*.*"]
+    derived:
+      - {by: [work-agent], unlessEdited: true, why: a ManifestWork of the hub delivers it}
   - match: [Klusterlet.operator.open-cluster-management.io]
     drill:
       omit: true
@@ -28,3 +32,7 @@ kinds:
 object: {apiVersion: operator.open-cluster-management.io/v1, kind: Klusterlet}
 want:
   drill: is omitted
+---
+object: {apiVersion: v1, kind: ConfigMap, metadata: {managedFields: [{manager: work-agent}]}}
+want:
+  derived: a ManifestWork of the hub delivers it

@@ -4,6 +4,11 @@ source: the documentation of each product
 nodeDirectories: [/opt/local-path-provisioner, /var/openebs]
 ephemeralDrivers: [csi.spiffe.io]
 controllers:
+  - name: an agent of the node
+    images: [node-exporter, kube-proxy, "*node-cache", flannel, "antrea-*", "multus-cni", csi-node-driver-registrar]
+    names: [node-exporter, prometheus-node-exporter]
+    drill: Run
+    why: it uses the network of its node only for the cluster itself
   - name: SPIFFE CSI driver
     images: [spiffe-csi-driver]
     drill: Run
@@ -66,3 +71,7 @@ want:
 object: {apiVersion: resource.nvidia.com/v1beta1, kind: ComputeDomain, spec: {channel: {resourceClaimTemplate: {name: channel}}}}
 want:
   creates: ResourceClaimTemplate.resource.k8s.io shop/channel
+---
+image: quay.io/prometheus/node-exporter
+want:
+  drill: runs unchanged

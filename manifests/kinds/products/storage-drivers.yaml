@@ -3,6 +3,46 @@ source: the documentation of each driver
 # Drivers that can also store data in the cluster, such as Ceph, are not listed, because a volume does not show where the
 # servers run.
 fileServerDrivers: {nfs.csi.k8s.io: server, smb.csi.k8s.io: source}
+# Disks, and directories of nodes. A driver for file shares is left out if a class can name an existing one.
+emptyVolumeDrivers:
+  - kubernetes.io/no-provisioner
+  - kubernetes.io/aws-ebs
+  - kubernetes.io/gce-pd
+  - kubernetes.io/azure-disk
+  - kubernetes.io/cinder
+  - kubernetes.io/vsphere-volume
+  - local.refloat.dev/simulated
+  - rancher.io/local-path
+  - cluster.local/local-path-provisioner
+  - hostpath.csi.k8s.io
+  - openebs.io/local
+  - csi.openebs.io
+  - io.openebs.csi-mayastor
+  - topolvm.io
+  - driver.longhorn.io
+  - linstor.csi.linbit.com
+  - rbd.csi.ceph.com
+  - cephfs.csi.ceph.com
+  - ebs.csi.aws.com
+  - ebs.csi.eks.amazonaws.com
+  - pd.csi.storage.gke.io
+  - disk.csi.azure.com
+  - csi.vsphere.vmware.com
+  - csi.proxmox.sinextra.dev
+  - cinder.csi.openstack.org
+  - dobs.csi.digitalocean.com
+  - csi.hetzner.cloud
+  - linodebs.csi.linode.com
+  - block.csi.vultr.com
+  - csi.scaleway.com
+  - csi.exoscale.com
+  - csi.cloudscale.ch
+  - csi.civo.com
+  - storage.csi.upcloud.com
+  - diskplugin.csi.alibabacloud.com
+  - com.tencent.cloud.csi.cbs
+  - vpc.block.csi.ibm.io
+  - blockvolume.csi.oraclecloud.com
 externalDrivers:
   - ebs.csi.aws.com
   - ebs.csi.eks.amazonaws.com

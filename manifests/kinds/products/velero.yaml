@@ -1,4 +1,5 @@
 name: Velero
+ran: 1.18.3
 source: github.com/vmware-tanzu/velero 1.18.3
 # manifests/apply/restore.go waits for the backup that a Restore in the repository uses.
 restoreLabels: [velero.io/restore-name]
@@ -268,6 +269,10 @@ kinds:
       - when: name == 'velero-repo-credentials'
         unlessEdited: true
         why: the default password of Velero's repositories
+  # Velero 1.18.3 gives these Jobs no owner, and keeps the last three.
+  - match: [Job.batch]
+    derived:
+      - {when: "'velero.io/repo-name' in labels", unlessEdited: true, why: Velero maintains a backup repository with it}
 ---
 image: velero/velero
 want:
@@ -334,3 +339,7 @@ want:
 object: {apiVersion: v1, kind: Secret, metadata: {name: cloud-credentials}}
 want:
   derived: ""
+---
+object: {apiVersion: batch/v1, kind: Job, metadata: {labels: {velero.io/repo-name: shop-default-kopia}}}
+want:
+  derived: Velero maintains a backup repository with it

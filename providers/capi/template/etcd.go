@@ -49,7 +49,7 @@ func etcdPrefix(config map[string]any) string {
 
 // StartsEmpty returns an InputError if the new cluster would find the data of the old one in an external database.
 func (m *Manifests) StartsEmpty(read ReadLive) error {
-	return cmp.Or(m.etcdStays(read), m.datastoreStays(read))
+	return cmp.Or(m.etcdStays(read), m.datastoreStays(read), m.claimsStay(read))
 }
 
 // etcdStays returns an error if the new cluster would use the same external etcd and prefix as the
@@ -71,6 +71,38 @@ func (m *Manifests) etcdStays(read ReadLive) error {
 		if slices.ContainsFunc(live, same) {
 			return src.Errorf("uses an external etcd (%s), which keeps the data of the old cluster after a deletion. "+
 				"Use an empty etcd or another etcd-prefix for the new cluster", wanted)
+		}
+	}
+	return nil
+}
+
+const deleteClaims = "set autoDeletePVCs to true for its etcd"
+
+// keepsClaims reports whether a hosted control plane has its etcd on claims that outlive it, which is the default of k0smotron 2.1.
+func keepsClaims(src Source) bool {
+	if !strings.HasPrefix(src.Object.GetKind(), "K0smotronControlPlane") || src.Object.Object["spec"] == nil {
+		return false
+	}
+	for n := range walk("", src.Object.Object) {
+		deletes := strings.HasSuffix(n.path, "etcd.autoDeletePVCs") && n.value == true
+		usesKine := strings.Contains(strings.ToLower(n.path), "datasource") && text(n.value) != ""
+		if deletes || usesKine {
+			return false
+		}
+	}
+	return true
+}
+
+// claimsStay returns an error if the new cluster would find the claims of the old one's etcd.
+func (m *Manifests) claimsStay(read ReadLive) error {
+	for _, src := range m.Others {
+		if !strings.HasPrefix(src.Object.GetKind(), "K0smotron") {
+			continue
+		}
+		live, err := read([]Source{src})
+		if err != nil || slices.ContainsFunc(live, keepsClaims) {
+			return cmp.Or(err, src.Errorf("keeps the claims of its etcd after a deletion, so a new cluster would start with the old data "+
+				"and another CA; %s, in Git and in the live object", deleteClaims))
 		}
 	}
 	return nil

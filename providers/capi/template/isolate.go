@@ -27,6 +27,9 @@ func (m *Manifests) Isolated(endpoint string) error {
 			return src.Errorf("uses an external etcd (%s), which a drill must not share with the live cluster; "+
 				"set an etcd-prefix with ${CLUSTER_NAME} for the API server", store)
 		}
+		if keepsClaims(src) {
+			return src.Errorf("would leave the claims of its etcd behind after each drill; %s", deleteClaims)
+		}
 		if purpose := m.authority(src); purpose != "" {
 			return src.Errorf("contains the %s of the cluster, which a drill must not share with the live one; "+
 				"remove the Secret, and Cluster API creates a new one", purpose)
@@ -47,15 +50,10 @@ func (m *Manifests) authority(src Source) secret.Purpose {
 	}
 	name := src.Object.GetName()
 	kind := nested.String(src.Object.Object, "type")
-	purposes := []secret.Purpose{
-		secret.ClusterCA,
-		secret.ServiceAccount,
-		secret.EtcdCA,
-		secret.FrontProxyCA,
-		secret.APIServerEtcdClient,
-		secret.Kubeconfig,
+	if suffix, named := strings.CutPrefix(name, m.Name+"-"); named && SigningKeys[suffix] != "" {
+		return secret.Purpose(suffix)
 	}
-	for _, purpose := range purposes {
+	for _, purpose := range append([]secret.Purpose{secret.Kubeconfig}, kept...) {
 		if name == secret.Name(m.Name, purpose) || kind == string(clusterv1.ClusterSecretType) && strings.HasSuffix(name, "-"+string(purpose)) {
 			return purpose
 		}

@@ -2,16 +2,22 @@ package template
 
 import (
 	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/cluster-api/util/secret"
 )
 
+// kept are the purposes of the Secrets that a plan can keep.
+var kept = []secret.Purpose{secret.ClusterCA, secret.ServiceAccount, secret.EtcdCA, secret.FrontProxyCA, secret.APIServerEtcdClient}
+
 // HoldsCAKeys returns an error if the manifests have their own CA keys, because then there is
 // nothing to keep.
 func (m *Manifests) HoldsCAKeys() error {
 	for _, src := range m.Others {
-		if purpose := m.authority(src); purpose != "" && purpose != secret.Kubeconfig {
+		if purpose := m.authority(src); slices.Contains(kept, purpose) {
 			return src.Errorf("contains the %s of the cluster, but the plan keeps the existing one (spec.cluster.ca). "+
 				"Remove the Secret from the repository; to use your own keys, create it on the management cluster", purpose)
 		}
@@ -19,23 +25,19 @@ func (m *Manifests) HoldsCAKeys() error {
 	return nil
 }
 
-// SigningKeys are the purposes of the Secrets with which their holder can issue credentials for a
-// cluster. If such a Secret exists, control plane providers use it without checking who created it.
-var SigningKeys = []secret.Purpose{secret.ClusterCA, secret.ServiceAccount, secret.FrontProxyCA, secret.EtcdCA}
+// SigningKeys are the suffixes of the Secrets with which their holder can issue credentials for a cluster, each with the key of
+// the private part. If such a Secret exists, control plane providers use it without checking who created it.
+var SigningKeys = map[string]string{
+	"ca": "tls.key", "sa": "tls.key", "proxy": "tls.key", "etcd": "tls.key", // kubeadm
+	"cca": "tls.key", "peer-etcd": "tls.key", "token": "value", // K3s and RKE2
+	"talos":          "bundle",
+	"sa-certificate": "sa.key", "front-proxy-ca-certificate": "front-proxy-ca.key", // Kamaji
+}
 
-// SigningKeyIn returns the cluster for which a manifest has a private signing key, or "". The CA of an
-// external etcd has no key.
-func SigningKeyIn(u *unstructured.Unstructured) (cluster string) {
-	if u.GetAPIVersion() != "v1" || u.GetKind() != "Secret" {
-		return ""
-	}
-	cluster, purpose, err := secret.ParseSecretName(u.GetName())
-	hasKey := func(field string) bool {
-		_, found, _ := unstructured.NestedFieldNoCopy(u.Object, field, secret.TLSKeyDataName)
-		return found
-	}
-	if err != nil || !slices.Contains(SigningKeys, purpose) || !hasKey("data") && !hasKey("stringData") {
-		return ""
-	}
-	return cluster
+// HasSigningKey reports whether a manifest has a private signing key of the cluster. The CA of an external etcd has no key.
+func (m *Manifests) HasSigningKey(u *unstructured.Unstructured) bool {
+	suffix, named := strings.CutPrefix(u.GetName(), m.Name+"-")
+	key := SigningKeys[suffix]
+	hasKey := nested.Field(u.Object, "data", key) != nil || nested.Field(u.Object, "stringData", key) != nil
+	return u.GetAPIVersion() == "v1" && u.GetKind() == "Secret" && named && hasKey
 }

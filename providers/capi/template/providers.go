@@ -51,6 +51,12 @@ var known = merge([]provider{
 		generated:     []string{"-kubeconfig", "-ca"},
 		claims:        []field{{is: endpoint, path: "controlPlaneEndpoint.host"}, {is: address, path: "spec.addresses"}},
 	},
+	{ // The Services of hosted control planes, which are on the management cluster. These fields end the keys of annotations.
+		claims: []field{
+			{is: endpoint, path: "alpha.kubernetes.io/hostname"}, {is: endpoint, path: "io/loadBalancerIPs"}, {is: endpoint, path: "tf/loadBalancerIPs"},
+			{is: endpoint, path: "io/ips"}, {is: endpoint, path: "loadBalancerIP"},
+		},
+	},
 	{ // AWS, commit 2cf09d785 after v2.10.0
 		clusterScoped: []string{"AWSClusterControllerIdentity", "AWSClusterRoleIdentity", "AWSClusterStaticIdentity"},
 		refs:          []string{"issuerCertificateAuthority"},
@@ -160,6 +166,8 @@ var known = merge([]provider{
 			{is: datastore, path: "kine.dataSourceSecretName"},
 			{is: datastore, path: "kine.dataSource"},
 			{is: datastore, path: "kineDataSourceURL"}, {is: datastore, path: "kineDataSourceSecretName"},
+			{path: "service.apiPort", within: "service.type", only: "NodePort"},
+			{path: "service.konnectivityPort", within: "service.type", only: "NodePort"},
 			{path: "externalCluster.etcdPrefix"}, {path: "persistence.hostPath"}, {is: caKeys, path: "certificateRefs.name"},
 		},
 	},

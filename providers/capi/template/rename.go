@@ -53,6 +53,10 @@ func (m *Manifests) Rename(newName string, live ...Source) *Manifests {
 		out.Others = append(out.Others, r.object(src))
 	}
 	out.Notes, out.live, out.groups = append(out.Notes, r.notes...), live, r.groups
+	if shared := sharedLabels(out.Cluster, live); len(shared) > 0 {
+		out.Notes = append(out.Notes, fmt.Sprintf("the copy has labels of the live Cluster (%s), "+
+			"so what selects Clusters by them on the management cluster acts on it, too", strings.Join(shared, ", ")))
+	}
 	return out
 }
 

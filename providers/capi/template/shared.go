@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
 // ShareAdvice is the advice for an object that does not belong to one cluster.
@@ -51,7 +52,7 @@ func (m *Manifests) takeShared(objects []Source) (others []Source, err error) {
 		case of != "" && src.Object.GroupVersionKind().Group == ClassKind.Group:
 			return nil, src.Errorf("belongs to Cluster %s (spec.clusterName), so it cannot be shared; remove the annotation %s",
 				of, keys.AnnotationShared)
-		case m.MayCreate(src.Object) && SigningKeyIn(src.Object) == m.Name:
+		case m.MayCreate(src.Object) && m.HasSigningKey(src.Object):
 			return nil, src.Errorf("would be a signing key of the cluster, also after this commit is reverted, so it cannot be shared; " +
 				"remove or rename it")
 		case m.MayCreate(src.Object):
@@ -94,4 +95,16 @@ func (m *Manifests) MayCreate(u *unstructured.Unstructured) bool {
 	gvk := u.GroupVersionKind()
 	allowed := InClusterAPI(gvk.Group) || gvk.Group == "" && (gvk.Kind == "Secret" || gvk.Kind == "ConfigMap")
 	return allowed && !ClusterScoped(u) && cmp.Or(u.GetNamespace(), m.Namespace) == m.Namespace
+}
+
+// sharedLabels returns the labels that a drill's Cluster has in common with the live one, as KEY=VALUE.
+func sharedLabels(drill Source, live []Source) (shared []string) {
+	for _, src := range live {
+		for key, value := range sortedmap.All(src.Object.GetLabels()) {
+			if own, has := drill.Object.GetLabels()[key]; has && own == value && isCluster(src.Object) {
+				shared = append(shared, key+"="+value)
+			}
+		}
+	}
+	return shared
 }

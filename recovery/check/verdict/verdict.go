@@ -32,7 +32,8 @@ const (
 	maxListed  = 16
 	maxMessage = 1024
 	// maxPublished is the limit of both lists of v1beta1.PublishedNames.
-	maxPublished = 64
+	maxPublished      = 64
+	maxCloudResources = 4096
 )
 
 // Verdict is the result of all checks of a plan.
@@ -47,10 +48,10 @@ type Verdict struct {
 	Expiries []Expiry
 	// Approvals is nil when deleting the cluster needs no approval, or when it is unknown whether approvals count.
 	Approvals *Approvals
-	// Deletes, Volumes and DNS are as in v1beta1.CheckStatus.
-	Deletes []string
-	Volumes *v1beta1.Volumes
-	DNS     *v1beta1.PublishedNames
+	// Deletes, CloudResources, Volumes and DNS are as in v1beta1.CheckStatus.
+	Deletes, CloudResources []string
+	Volumes                 *v1beta1.Volumes
+	DNS                     *v1beta1.PublishedNames
 	// Suspended is true if GitOps is suspended in the cluster until a commit passes.
 	Suspended bool
 

@@ -146,11 +146,15 @@ func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked strin
 		Deletes:            v.Deletes,
 		Volumes:            v.Volumes,
 		DNS:                bounded(v.DNS),
+		CloudResources:     v.CloudResources[:min(len(v.CloudResources), maxCloudResources)],
 		Expiries:           listed(sorted(v.Expiries), now),
 		LastHandledRequest: asked,
 	}
 	if last := plan.Status.Check; last != nil && v.Commit == "" && len(last.Expiries) > 0 {
 		r.Expiries = last.Expiries // the manifests were not read, and alerts about their dates must stay
+	}
+	if last := plan.Status.Check; last != nil && v.Commit == "" {
+		r.CloudResources = last.CloudResources // they are still in use
 	}
 	if next := Next(plan, v.Status(), v.Suspended, now); !next.IsZero() {
 		if e := nextBlocking(r.Expiries, now); e != nil && e.At.Time.Before(next) {

@@ -6,6 +6,10 @@ import (
 	"context"
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/providers/capi"
+
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -80,6 +84,29 @@ func (f Facts) writeBinary(ctx context.Context, held *corev1.ConfigMap, key stri
 		delete(held.BinaryData, key)
 	}
 	return f.access.save(ctx, "ConfigMap", held)
+}
+
+// keyServer is the key of the ConfigMap's binary data with the API server of the incarnation that was deleted last.
+const keyServer = "server.json.gz"
+
+// RecordServer stores the API server of a cluster before its deletion.
+func (f Facts) RecordServer(ctx context.Context, server *capi.APIServer) error {
+	held, err := f.read(ctx)
+	packed, errPack := pack.Pack(server)
+	if err = cmp.Or(err, errPack); err != nil {
+		return err
+	}
+	return f.writeBinary(ctx, held, keyServer, packed)
+}
+
+// AnswersAt returns the address at which the API server of a deleted Cluster still answers; empty if it does not, or is unknown.
+func (f Facts) AnswersAt(ctx context.Context, cluster types.UID) (string, error) {
+	var server capi.APIServer
+	held, err := f.read(ctx)
+	if err != nil || pack.Unpack(held.BinaryData[keyServer], &server) != nil || server.Cluster != cluster || !server.Answers(ctx) {
+		return "", err
+	}
+	return server.URL, nil
 }
 
 // keyData is the key of the ConfigMap's binary data with what is known of the cluster's data.

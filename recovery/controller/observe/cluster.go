@@ -3,6 +3,7 @@ package observe
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -63,6 +64,9 @@ func (r *Observer) cluster(ctx context.Context, run *v1beta1.RecoveryRun, phase 
 	switch phase {
 	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup, v1beta1.PhaseFence:
 		err = r.remains(ctx, clusters, &cluster, access.Incarnation(run.Namespace, pinned))
+		if err == nil && !cluster.Exists && recovery.Deletes(phase) && !slices.ContainsFunc(cluster.Leftovers, capi.Item.Goes) {
+			cluster.AnswersAt, err = r.FactsOf(run.Namespace, pinned.Name).AnswersAt(ctx, pinned.UID)
+		}
 		if err == nil && !cluster.Exists && recovery.Deletes(phase) {
 			cluster.Ledger, err = r.lastLedger(ctx, run, pinned)
 		}

@@ -43,9 +43,28 @@ func (d *Destroyer) adopt(ctx context.Context, o recovery.Observation) error {
 	return clusters.Adopt(ctx, m, o.Cluster.Observation)
 }
 
+// recordServer stores the API server of the cluster that a run deletes. The temporary name of a drill has no facts.
+func (d *Destroyer) recordServer(ctx context.Context, o recovery.Observation) error {
+	if o.Run.IsDrill() || recovery.Outgoing(o.Run).KubeSystemUID == "" {
+		return nil
+	}
+	clusters, err := d.ClustersOf(ctx, o.Scope(), o.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	server, err := clusters.Workloads().APIServer(ctx, o.Cluster.Incarnation)
+	if server == nil {
+		return err
+	}
+	return d.FactsOf(o.Run.Namespace, o.Cluster.Name).RecordServer(ctx, server)
+}
+
 // recordDelete records the deletion before it is sent.
 func (d *Destroyer) recordDelete(ctx context.Context, o recovery.Observation) error {
 	if err := d.adopt(ctx, o); err != nil {
+		return err
+	}
+	if err := d.recordServer(ctx, o); err != nil {
 		return err
 	}
 	var names []string

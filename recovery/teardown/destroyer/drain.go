@@ -4,13 +4,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/action"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/teardown"
@@ -51,7 +55,7 @@ func (d *Destroyer) survey(ctx context.Context, a action.Attempt) (any, error) {
 	if err == nil {
 		bounded, cancel := context.WithTimeout(ctx, recovery.SilenceTimeout)
 		defer cancel()
-		found, err = d.Drainer.Survey(bounded, target, teardown.DrainMandate(a.Run, d.Clock.Now()))
+		found, err = d.Drainer.Survey(bounded, target, d.mandate(bounded, a.Run))
 	}
 	silent := d.Work.Silence(a.Run.UID, err != nil, began)
 	if err == nil {
@@ -95,12 +99,46 @@ func (d *Destroyer) drain(ctx context.Context, a action.Attempt) (any, error) {
 	d.Points.KeepSecretsAgain(bounded, a.Run)
 	since := d.Clock.Now()
 	return d.Drainer.Drain(bounded, target, drain.Options{
-		Newest: newest(record), Limit: limit, Mandate: teardown.DrainMandate(a.Run, d.Clock.Now()), Kept: teardown.KeptOutside(record),
+		Newest: newest(record), Limit: limit, Mandate: d.mandate(bounded, a.Run), Kept: teardown.KeptOutside(record),
 		Guard: d.Guard(a.Observation, target),
 		Progress: func(reason, waiting string) {
 			a.Tell(work.Progress{Reason: reason, Waiting: waiting, Since: since, Until: until})
 		},
 	})
+}
+
+// mandate returns what the drain of a run may delete. Few clusters have cloud resources, so it lists the other plans only when asked.
+func (d *Destroyer) mandate(ctx context.Context, run *v1beta1.RecoveryRun) drain.Mandate {
+	m := teardown.DrainMandate(run, d.Clock.Now())
+	others := sync.OnceValues(func() (map[string]string, error) { return d.namedByOthers(ctx, run) })
+	m.NamedBy = func(key string) string {
+		named, err := others()
+		if err != nil {
+			return "the plans could not be listed, and another one"
+		}
+		return named[key]
+	}
+	return m
+}
+
+// namedByOthers returns a plan for each cloud resource of other clusters. It asks the API server, because a shard caches only its own plans.
+func (d *Destroyer) namedByOthers(ctx context.Context, run *v1beta1.RecoveryRun) (map[string]string, error) {
+	named := map[string]string{}
+	var plans v1beta1.RecoveryPlanList
+	err := d.Reader.List(ctx, &plans, client.InNamespace(run.Namespace))
+	for _, plan := range plans.Items {
+		if plan.Status.Check != nil && plan.Spec.Cluster.Name != recovery.Outgoing(run).Name {
+			for _, key := range plan.Status.Check.CloudResources {
+				named[key] = "plan " + plan.Name
+			}
+		}
+	}
+	if incoming, notHeld := rendering.Held(d.Work, run.UID); notHeld == nil && recovery.FailsOver(run) { // it may not have been checked
+		for _, key := range drain.Named(incoming.Rendered.State) {
+			named[key] = "plan " + recovery.IncomingSide(run).Plan
+		}
+	}
+	return named, err
 }
 
 func newest(record *v1beta1.DrainRecord) time.Time {

@@ -26,9 +26,8 @@ type Contents struct {
 	Gateways     []unstructured.Unstructured
 	Claims       []corev1.PersistentVolumeClaim
 	Volumes      []corev1.PersistentVolume
-	// Pods and ReplicaSets are only read when claims are to be deleted.
-	Pods        []corev1.Pod
-	ReplicaSets []appsv1.ReplicaSet
+	// Pods are only read when claims are to be deleted.
+	Pods []corev1.Pod
 
 	// externals are custom objects that represent external resources. unread are kinds of them that
 	// could not be listed.
@@ -86,8 +85,7 @@ func (c Client) Look(ctx context.Context) (Contents, error) {
 		return out, err
 	}
 	return out, c.read(ctx, &out, map[string]lister{
-		kindPod:        into(&out.Pods, core.Pods("").List, func(l *corev1.PodList) []corev1.Pod { return l.Items }),
-		kindReplicaSet: into(&out.ReplicaSets, apps.ReplicaSets("").List, func(l *appsv1.ReplicaSetList) []appsv1.ReplicaSet { return l.Items }),
+		kindPod: into(&out.Pods, core.Pods("").List, func(l *corev1.PodList) []corev1.Pod { return l.Items }),
 	})
 }
 

@@ -8,7 +8,8 @@
 //  4. Delete custom objects that represent cloud resources or clusters.
 //  5. Wait until DNS records are deleted, and delete the machines that run the pods.
 //
-// Objects that were created after the drain began are ignored, so that it ends.
+// Before the first deletion, an admission policy keeps operators from creating claims and load balancers again.
+// What was created after the drain began all the same is a leftover, so that the drain ends.
 //
 // Look reads the cluster and Next decides, without side effects. Drain repeats both, carries out
 // the decision and waits for changes. Each step can be repeated, so another process can continue.

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 const manager = "refloat-drain"
@@ -92,6 +93,8 @@ func (c Client) Drain(ctx context.Context, o Options) (Outcome, error) {
 	if o.After == nil {
 		o.After = time.After
 	}
+	var guarded bool
+	var unguarded []string
 	for {
 		contents, err := c.Look(ctx)
 		if err != nil {
@@ -109,7 +112,7 @@ func (c Client) Drain(ctx context.Context, o Options) (Outcome, error) {
 		}
 		if step.Done() {
 			// A refused deletion can have worked all the same, for example if only its answer was lost.
-			out.Complete, out.Waiting, out.Refused = true, "", nil
+			out.Complete, out.Waiting, out.Refused = true, "", unguarded
 			return out, nil
 		}
 		reason, waiting := step.waiting()
@@ -119,8 +122,14 @@ func (c Client) Drain(ctx context.Context, o Options) (Outcome, error) {
 			if err := o.Guard(ctx); err != nil {
 				return out, unlessLate(ctx, err)
 			}
+			if len(step.Delete) > 0 && !guarded {
+				if err := c.addGuard(ctx); err != nil {
+					unguarded = []string{"ValidatingAdmissionPolicy " + manifests.DrainGuard + ": " + reasonOf(err)}
+				}
+				guarded = true
+			}
 			if refused := c.carryOut(ctx, step); ctx.Err() == nil {
-				out.Refused = refused
+				out.Refused = append(refused, unguarded...)
 			}
 		}
 		if err := c.wait(ctx, contents, step); err != nil {
@@ -256,14 +265,17 @@ func (c Client) scale(ctx context.Context, ref Ref, replicas int32, before *stri
 	return err
 }
 
-// Resume restarts the workloads that a drain stopped, for a cluster that is not deleted after all.
+// Resume removes the guard and restarts the workloads that a drain stopped, for a cluster that is not deleted after all.
 func (c Client) Resume(ctx context.Context) error {
+	var failed []error
+	if err := c.removeGuard(ctx); err != nil {
+		failed = append(failed, fmt.Errorf("delete ValidatingAdmissionPolicy %s and its binding: %w", manifests.DrainGuard, err))
+	}
 	c.Served = nil // only workloads are needed
 	contents, err := c.Look(ctx)
 	if err != nil {
 		return err
 	}
-	var failed []error
 	for _, w := range workloads(contents) {
 		if w.before == "" {
 			continue

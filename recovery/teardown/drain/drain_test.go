@@ -25,6 +25,9 @@ import (
 // cluster returns a client for a cluster with the given objects. No controllers run in it.
 func cluster(objects ...runtime.Object) (Client, *fake.Clientset) {
 	kube := fake.NewClientset(objects...)
+	kube.PrependReactor("create", "persistentvolumeclaims", func(clienttesting.Action) (bool, runtime.Object, error) {
+		return true, nil, errors.New("Refloat is about to delete this cluster")
+	})
 	return Client{Kubernetes: kube, Dynamic: dynamicfake.NewSimpleDynamicClientWithCustomListKinds(runtime.NewScheme(),
 		map[schema.GroupVersionResource]string{gateways: "GatewayList"})}, kube
 }
@@ -47,7 +50,7 @@ func drainReleases(t *testing.T) {
 		case "patch", "delete":
 			order = append(order, a.GetVerb()+" "+a.GetResource().Resource)
 		}
-		if a.GetVerb() == "patch" { // the pods end at once
+		if a.Matches("patch", "deployments") { // the pods end at once
 			stopped := deployment(about("f", "kustomize-controller", flux), 0, 0)
 			stopped.Annotations = map[string]string{keys.AnnotationReplicasBeforeTeardown: "2"}
 			return true, &stopped, kube.Tracker().Update(appsv1.SchemeGroupVersion.WithResource("deployments"), &stopped, "f")
@@ -62,13 +65,15 @@ func drainReleases(t *testing.T) {
 	if err != nil || !out.Complete || len(out.Left) != 1 || out.Left[0].ID != "csi.example.com vol-w" {
 		t.Errorf("%+v, %v", out, err)
 	}
-	if len(order) != 2 || order[0] != "patch deployments" || order[1] != "delete services" {
+	want := []string{"patch deployments", "patch validatingadmissionpolicies", "patch validatingadmissionpolicybindings", "delete services"}
+	if !slices.Equal(order, want) {
 		t.Errorf("order %v", order)
 	}
 	if err := c.Resume(t.Context()); err != nil {
 		t.Error(err)
 	}
-	if len(order) != 3 || order[2] != "patch deployments" {
+	want = append(want, "delete validatingadmissionpolicybindings", "delete validatingadmissionpolicies", "patch deployments")
+	if !slices.Equal(order, want) {
 		t.Errorf("order %v", order)
 	}
 }
@@ -149,7 +154,7 @@ func TestDrainEnds(t *testing.T) {
 		if err != nil || out.Complete || out.Waiting != want || reported != "Releasing: "+want {
 			t.Errorf("%+v, %v, told %q", out, err, reported)
 		}
-		if len(out.Left) != 1 || out.Left[0].ID != "192.0.2.1" || len(out.Refused) != 1 || out.Refused[0] != "Service a/refused: Forbidden" {
+		if len(out.Left) != 2 || out.Left[0].ID != "192.0.2.1" || len(out.Refused) != 1 || out.Refused[0] != "Service a/refused: Forbidden" {
 			t.Errorf("left %+v, refused %v", out.Left, out.Refused)
 		}
 		if deletions < 2 || deletions > 7 {
@@ -192,7 +197,7 @@ func TestStuckAddressDoesNotBlockVolumes(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), o.Limit)
 		defer cancel()
 		out, err := c.Drain(ctx, o)
-		if err != nil || out.Complete || out.Waiting != "Service a/stuck to be released" || len(out.Left) != 0 {
+		if err != nil || out.Complete || out.Waiting != "Service a/stuck to be released" || len(out.Left) != 1 {
 			t.Errorf("%+v, %v", out, err)
 		}
 		if share := o.Limit * time.Duration(shares[1]) / 100; after < share || after > share+lookAgain {

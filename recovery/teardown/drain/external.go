@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/loss"
 )
@@ -49,7 +50,7 @@ type externalObject struct {
 	disposable bool
 	// hurried is true when the machine no longer waits for its pods, or cannot be told so.
 	hurried bool
-	// owners are the UIDs of the objects that created it.
+	// owners has the UIDs of the objects that created it, among other values.
 	owners []types.UID
 	// claims is the kind and name of the object that it created, if that has no owner reference.
 	claims string
@@ -149,11 +150,8 @@ func externalObjectOf(o *unstructured.Unstructured, kind served, namespace map[s
 	for _, owner := range o.GetOwnerReferences() {
 		t.owners = append(t.owners, owner.UID)
 	}
-	labels := o.GetLabels()
-	for _, key := range kinds.Collect(func(p *kinds.Product) []string { return p.OwnerLabels }) {
-		if uid := labels[key]; uid != "" {
-			t.owners = append(t.owners, types.UID(uid))
-		}
+	for _, value := range sortedmap.All(o.GetLabels()) { // kro has the UID of the owner in a label
+		t.owners = append(t.owners, types.UID(value))
 	}
 	if made, _, _ := unstructured.NestedStringMap(o.Object, kind.Child.Fields()...); made["name"] != "" {
 		t.claims = schema.FromAPIVersionAndKind(made["apiVersion"], made["kind"]).GroupKind().String() + " " + made["name"]

@@ -54,10 +54,12 @@ func addresses(c Contents) []held {
 		for _, at := range s.Status.LoadBalancer.Ingress {
 			h.addresses = append(h.addresses, cmp.Or(at.Hostname, at.IP))
 		}
-		if slices.ContainsFunc(exposing, func(key string) bool { return cmp.Or(s.Annotations[key], "false") != "false" }) {
+		exposed := slices.ContainsFunc(exposing, func(key string) bool { return cmp.Or(s.Annotations[key], "false") != "false" })
+		pending := s.Spec.Type == corev1.ServiceTypeLoadBalancer && len(h.addresses) == 0
+		if exposed || pending {
 			h.addresses = append(h.addresses, h.String()) // the object does not show it
 		}
-		if s.Spec.Type == corev1.ServiceTypeLoadBalancer || len(h.addresses)+len(h.names) > 0 {
+		if len(h.addresses)+len(h.names) > 0 {
 			out = append(out, h)
 		}
 	}
@@ -95,8 +97,11 @@ func values(u *unstructured.Unstructured, section, list, field string) []string 
 	return out
 }
 
+// provisioner is the annotation with which Kubernetes asks a driver for the volume of a claim.
+const provisioner = "volume.kubernetes.io/storage-provisioner"
+
 // Ledger returns the external resources of the cluster, sorted, including those that a drain would
-// leave.
+// leave, and those that are still being provisioned.
 func Ledger(c Contents, newest time.Time, m Mandate) []Entry {
 	out := entries(c, newest, m)
 	add := func(kind string, object Ref, kept bool, ids ...string) {
@@ -116,6 +121,11 @@ func Ledger(c Contents, newest time.Time, m Mandate) []Entry {
 	for i := range c.Volumes {
 		v := &c.Volumes[i]
 		add(Volume, refTo(kindVolume, v), v.Spec.PersistentVolumeReclaimPolicy != corev1.PersistentVolumeReclaimDelete, handle(v))
+	}
+	for i := range c.Claims {
+		if claim := &c.Claims[i]; claim.Spec.VolumeName == "" && claim.Annotations[provisioner] != "" {
+			add(Volume, refTo(kindClaim, claim), false, "for "+refTo(kindClaim, claim).String())
+		}
 	}
 	slices.SortFunc(out, func(a, b Entry) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Object, b.Object))

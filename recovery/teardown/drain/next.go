@@ -20,7 +20,6 @@ import (
 const (
 	kindDeployment  = "Deployment"
 	kindStatefulSet = "StatefulSet"
-	kindReplicaSet  = "ReplicaSet"
 	kindService     = "Service"
 	kindIngress     = "Ingress"
 	kindGateway     = "Gateway"
@@ -177,8 +176,7 @@ func empty(c Contents, newest time.Time) Step {
 	if len(step.Delete) > 0 {
 		return step // claims first, so that no new pod is scheduled that uses one of them
 	}
-	using, owners := users(c, gone)
-	step.Stop, step.Delete = owners, using
+	step.Delete = users(c, gone)
 	return step
 }
 
@@ -201,40 +199,17 @@ func releasing(c Contents) (volumes []Ref) {
 	return volumes
 }
 
-// users returns the pods that use the claims, and the workloads that would recreate such pods.
-func users(c Contents, claims map[types.NamespacedName]bool) (pods, owners []Ref) {
-	byUID := map[types.UID]workload{}
-	for _, w := range workloads(c) {
-		byUID[w.UID] = w
-	}
-	parent := map[types.UID]types.UID{}
-	for i := range c.ReplicaSets {
-		if owner := metav1.GetControllerOf(&c.ReplicaSets[i]); owner != nil {
-			parent[c.ReplicaSets[i].UID] = owner.UID
-		}
-	}
-	stopped := map[types.UID]bool{}
+// users returns the pods that hold the claims. Their successors get no node, because the claims are being deleted, and the
+// guard admits no new ones.
+func users(c Contents, claims map[types.NamespacedName]bool) (pods []Ref) {
 	for i := range c.Pods {
 		pod := &c.Pods[i]
-		if !uses(pod, claims) || pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed {
-			continue
-		}
-		var owner workload
-		if o := metav1.GetControllerOf(pod); o != nil {
-			owner = byUID[o.UID]
-			if up, ok := parent[o.UID]; ok {
-				owner = byUID[up]
-			}
-		}
-		switch {
-		case owner.UID != "" && owner.Replicas > 0 && !stopped[owner.UID]:
-			stopped[owner.UID] = true
-			owners = append(owners, owner.Ref)
-		case owner.UID == "" && pod.DeletionTimestamp == nil && pod.Spec.NodeName != "":
+		ended := pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
+		if uses(pod, claims) && !ended && pod.DeletionTimestamp == nil && pod.Spec.NodeName != "" {
 			pods = append(pods, refTo(kindPod, pod))
 		}
 	}
-	return pods, owners
+	return pods
 }
 
 func uses(pod *corev1.Pod, claims map[types.NamespacedName]bool) bool {

@@ -153,12 +153,7 @@ func TestNext(t *testing.T) {
 		"a StatefulSet uses it": {with(deleting, func(c *Contents) {
 			c.StatefulSets = []appsv1.StatefulSet{statefulSet(about("a", "db"), 2, 2)}
 			c.Pods = []corev1.Pod{pod(about("a", "db-0", ownedBy("StatefulSet", "db", "a/db")), "data"), pod(about("a", "db-1", ownedBy("StatefulSet", "db", "a/db")), "data")}
-		}), "StatefulSet a/db", "", "PersistentVolumeClaim a/data"},
-		"a Deployment uses it": {with(deleting, func(c *Contents) {
-			c.Deployments = []appsv1.Deployment{deployment(about("a", "db"), 1, 1)}
-			c.ReplicaSets = []appsv1.ReplicaSet{{ObjectMeta: about("a", "db-1", ownedBy("Deployment", "db", "a/db"))}}
-			c.Pods = []corev1.Pod{pod(about("a", "db-1-x", ownedBy("ReplicaSet", "db-1", "a/db-1")), "data")}
-		}), "Deployment a/db", "", "PersistentVolumeClaim a/data"},
+		}), "", "Pod a/db-0,Pod a/db-1", "PersistentVolumeClaim a/data"},
 		"an operator's pod uses it": {with(deleting, func(c *Contents) {
 			c.Pods = []corev1.Pod{pod(about("a", "db-0", ownedBy("Postgres", "db", "a/postgres")), "data")}
 		}), "", "Pod a/db-0", "PersistentVolumeClaim a/data"},
@@ -215,6 +210,21 @@ func TestLedger(t *testing.T) {
 		{LoadBalancer, "192.0.2.1", "Service a/web", false, ""}, {LoadBalancer, "192.0.2.3", "Ingress a/ing", false, ""},
 		{LoadBalancer, "192.0.2.4", "Gateway a/gw", false, ""}, {LoadBalancer, "lb.example.net", "Service a/web", false, ""},
 		{Volume, "csi.example.com vol-v", "PersistentVolume v", false, ""}, {Volume, "csi.example.com vol-w", "PersistentVolume w", true, ""},
+	}
+	if diff := cmp.Diff(want, Ledger(c, t0, Mandate{})); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestWhatIsBeingProvisionedIsALeftover(t *testing.T) {
+	asked := claim(about("a", "asked", younger))
+	asked.Spec.VolumeName, asked.Annotations = "", map[string]string{provisioner: "csi.example.com"}
+	unused := claim(about("a", "unused"))
+	unused.Spec.VolumeName = ""
+	c := Contents{Services: []corev1.Service{service(about("a", "web", younger), lb)}, Claims: []corev1.PersistentVolumeClaim{asked, unused}}
+	want := []Entry{
+		{Kind: LoadBalancer, ID: "Service a/web", Object: "Service a/web"},
+		{Kind: Volume, ID: "for PersistentVolumeClaim a/asked", Object: "PersistentVolumeClaim a/asked"},
 	}
 	if diff := cmp.Diff(want, Ledger(c, t0, Mandate{})); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

@@ -4,12 +4,16 @@ package drain_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	quantity "k8s.io/apimachinery/pkg/api/resource"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -185,4 +189,43 @@ func TestMachinesAndDatabases(t *testing.T) {
 	if err != nil || out.Complete || !strings.Contains(out.Waiting, "NodeClaim.karpenter.sh stuck") || !slices.ContainsFunc(out.Left, func(e drain.Entry) bool { return e.Kind == "Machine" }) {
 		t.Errorf("a machine without a controller: %+v, %v", out, err)
 	}
+}
+
+// TestNothingComesBack drains a cluster in which an operator creates its load balancer again, as kro 0.9.3 does within 0.3 s.
+func TestNothingComesBack(t *testing.T) {
+	_, _, c := start(t)
+	services, claims := c.Kubernetes.CoreV1().Services("default"), c.Kubernetes.CoreV1().PersistentVolumeClaims("default")
+	create := func(name string, kind corev1.ServiceType, dryRun ...string) error {
+		s := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.ServiceSpec{Type: kind, Ports: []corev1.ServicePort{{Port: 80}}}}
+		_, err := services.Create(t.Context(), s, metav1.CreateOptions{DryRun: dryRun})
+		return err
+	}
+	if err := create("web", corev1.ServiceTypeLoadBalancer); err != nil {
+		t.Fatal(err)
+	}
+	found, err := c.Survey(t.Context(), drain.Mandate{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := drain.Options{Newest: found.Newest, Guard: func(context.Context) error { return nil }, Progress: func(_, _ string) {}}
+	if out, err := c.Drain(t.Context(), o); err != nil || !out.Complete || len(out.Left)+len(out.Refused) > 0 {
+		t.Fatalf("%+v, %v", out, err)
+	}
+	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: "data"}}
+	claim.Spec.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
+	claim.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: quantity.MustParse("1Gi")}
+	_, errClaim := claims.Create(t.Context(), claim, metav1.CreateOptions{})
+	if err := errors.Join(create("inside", corev1.ServiceTypeClusterIP), create("web", corev1.ServiceTypeLoadBalancer, metav1.DryRunAll)); err != nil {
+		t.Errorf("the guard refuses too much: %v", err)
+	}
+	_, errChange := services.Patch(t.Context(), "inside", types.MergePatchType, []byte(`{"spec":{"type":"LoadBalancer"}}`), metav1.PatchOptions{})
+	for what, err := range map[string]error{"claim": errClaim, "change": errChange, "load balancer": create("web", corev1.ServiceTypeLoadBalancer)} {
+		if !strings.Contains(fmt.Sprint(err), "admits no new volume or load balancer") {
+			t.Errorf("a %s during the drain: %v", what, err)
+		}
+	}
+	if err := c.Resume(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	testenv.Eventually(t, "a load balancer after the drain", func() error { return create("web", corev1.ServiceTypeLoadBalancer) })
 }

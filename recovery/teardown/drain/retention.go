@@ -18,6 +18,8 @@ type Mandate struct {
 	Drill bool
 	// MayLose reports whether the data behind an object may be lost; nil allows all.
 	MayLose func(manifests.ID) bool
+	// NamedBy returns who else uses the resource with a key from Named; empty if nobody does. It may be nil.
+	NamedBy func(key string) string
 }
 
 type retention struct {
@@ -69,6 +71,8 @@ func retentions(c Contents, newest time.Time, m Mandate) map[types.UID]retention
 // retention returns why the object must stay; false when it may be deleted.
 func (t *externalObject) retention(newest time.Time, m Mandate) (retention, bool) {
 	id := manifests.ID{Group: t.kind.Group, Kind: t.kind.GroupKind.Kind, Namespace: t.Namespace, Name: t.Name}
+	waived := t.disposable || m.MayLose == nil || m.MayLose(id)
+	key := keyOf(t.kind.GroupKind, cmp.Or(t.id, t.Name))
 	switch {
 	case t.kind.Composes:
 		return retention{}, false
@@ -87,9 +91,13 @@ func (t *externalObject) retention(newest time.Time, m Mandate) (retention, bool
 		return retention{}, false
 	case m.Drill:
 		return retention{why: "the live cluster may use it, too", spared: true}, true
+	case m.NamedBy != nil && m.NamedBy(key) != "":
+		return retention{why: m.NamedBy(key) + " may use it, too", kept: true, spared: true}, true
 	case t.created.After(newest):
 		return retention{why: "its object was created during the drain"}, true
-	case t.kind.HoldsData() && !t.disposable && m.MayLose != nil && !m.MayLose(id):
+	case t.kind.IsIdentity() && !waived:
+		return retention{why: "it is an identity, which would not come back the same", kept: true, spared: true}, true
+	case t.kind.HoldsData() && !waived:
 		return retention{why: "it may hold data, and no waiver in spec.teardown.loss names it", spared: true}, true
 	}
 	return retention{}, false

@@ -45,6 +45,7 @@ func externals(t *testing.T, lines string) Contents {
 				"detach":  "metadata: {annotations: {serviceoperator.azure.com/reconcile-policy: detach-on-delete}}",
 				"retain":  "metadata: {annotations: {services.k8s.aws/deletion-policy: retain}}",
 				"hurried": "metadata: {annotations: {karpenter.sh/nodeclaim-termination-timestamp: '2026-01-02T03:04:05Z'}}",
+				"of-blog": "metadata: {labels: {kro.run/instance-id: Web.kro.run/blog}}",
 				"cheap":   "metadata: {annotations: {refloat.dev/disposable: a cache}}",
 			}[word]
 			if owner, is := strings.CutPrefix(word, "<"); is {
@@ -89,6 +90,12 @@ func merge(t *testing.T, into map[string]any, text string) {
 // TestWhatIsDeleted checks which objects are deleted, which are deleted by their owner, and which remain.
 func TestWhatIsDeleted(t *testing.T) {
 	onlyRoles := Mandate{MayLose: func(id manifests.ID) bool { return id.Kind == "Role" }}
+	other := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "rds.aws.upbound.io/v1beta1", "kind": "Instance"}}
+	other.SetName("other")
+	other.SetAnnotations(map[string]string{"crossplane.io/external-name": "orders"})
+	shared := Mandate{NamedBy: func(key string) string {
+		return map[string]string{Named([]manifests.Object{{Unstructured: other}})[0]: "plan us"}[key]
+	}}
 	for name, test := range map[string]struct {
 		externals             string
 		mandate               Mandate
@@ -102,7 +109,11 @@ func TestWhatIsDeleted(t *testing.T) {
 		"a database made meanwhile":       {externals: "Instance.rds.aws.upbound.io orders new", left: "Instance.rds.aws.upbound.io orders"},
 		"data that may not be lost": {externals: "Instance.rds.aws.upbound.io orders\nRole.iam.aws.upbound.io reader", mandate: onlyRoles,
 			remove: "Role.iam.aws.upbound.io reader", left: "Instance.rds.aws.upbound.io orders"},
-		"data that is disposable": {externals: "Instance.rds.aws.upbound.io orders cheap", mandate: onlyRoles, remove: "Instance.rds.aws.upbound.io orders"},
+		"an identity": {externals: "Role.iam.aws.upbound.io reader", mandate: Mandate{MayLose: func(manifests.ID) bool { return false }}, left: "Role.iam.aws.upbound.io reader"},
+		"what another plan names": {externals: "XShop.example.org shop\nInstance.rds.aws.upbound.io orders cheap <XShop.example.org/shop\nInstance.rds.aws.upbound.io own", mandate: shared,
+			remove: "Instance.rds.aws.upbound.io own", left: "Instance.rds.aws.upbound.io orders"},
+		"its creator is in a label": {externals: "Web.kro.run blog\nInstance.rds.aws.upbound.io orders of-blog", remove: "Web.kro.run blog", waited: "Instance.rds.aws.upbound.io orders"},
+		"data that is disposable":   {externals: "Instance.rds.aws.upbound.io orders cheap", mandate: onlyRoles, remove: "Instance.rds.aws.upbound.io orders"},
 
 		"its creator is deleted": {externals: "XShop.example.org shop\nInstance.rds.aws.upbound.io orders <XShop.example.org/shop",
 			remove: "XShop.example.org shop", waited: "Instance.rds.aws.upbound.io orders"},

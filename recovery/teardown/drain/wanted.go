@@ -1,9 +1,15 @@
 package drain
 
 import (
+	"cmp"
 	"net/netip"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -83,4 +89,18 @@ func Asks(wants []Wanted, kind, id string) *Wanted {
 		return nil
 	}
 	return &wants[i]
+}
+
+// Named returns a short key for each cloud resource that manifests stand for. Without an ID, it has the name of its object.
+func Named(objects []manifests.Object) (keys []string) {
+	for _, o := range objects {
+		if kind := kinds.ExternalOf(o.GroupKind(), nil); kind != nil && kind.Type == kinds.CloudResource && !kind.Composes {
+			keys = append(keys, keyOf(kind.GroupKind, cmp.Or(kind.ID.Text(o.Object), o.GetName())))
+		}
+	}
+	return text.Distinct(keys)
+}
+
+func keyOf(kind schema.GroupKind, id string) string {
+	return text.Digest(kind.String() + " " + id)[:12]
 }

@@ -1,0 +1,72 @@
+package order
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+)
+
+// uninitialized is the taint of a node until its cloud controller manager has seen it.
+const uninitialized = "node.cloudprovider.kubernetes.io/uninitialized"
+
+// enablesNodes reports whether a workload may be the pod network or the cloud controller manager. These run on the network of
+// nodes that are not usable yet. So do agents for metrics, logs and storage, but those mount other directories of the node.
+func enablesNodes(w *index.Workload) bool {
+	if !nested.Bool(w.Pod, "hostNetwork") || w.ID.Group != "apps" {
+		return false
+	}
+	directories := kinds.Path("volumes.hostPath.path").Strings(w.Pod)
+	isAgent := len(directories) > 0 && !slices.ContainsFunc(directories, func(dir string) bool { return strings.Contains(dir, "/cni") })
+	return tolerates(w, uninitialized) || !isAgent && (tolerates(w, corev1.TaintNodeNotReady) || tolerates(w, ""))
+}
+
+// tolerates reports whether the pods name a taint that keeps them from being scheduled. The empty key stands for all.
+func tolerates(w *index.Workload, key string) bool {
+	return slices.ContainsFunc(nested.Maps(w.Pod, "tolerations"), func(t map[string]any) bool {
+		return nested.String(t, "key") == key && t["effect"] != string(corev1.TaintEffectNoExecute)
+	})
+}
+
+// needNodes returns the workloads that start only on usable nodes.
+func (s *set) needNodes() []*index.Workload {
+	return slices.DeleteFunc(slices.Clone(s.Workloads), func(w *index.Workload) bool { return nested.Bool(w.Pod, "hostNetwork") })
+}
+
+// nodesFirst applies what makes nodes usable before all other pods. Weaker edges, such as those of webhooks, give way to that.
+func nodesFirst(s *set, g *draft, declared *declaredOrder) {
+	for _, first := range s.forNodes {
+		for _, w := range s.needNodes() {
+			if declared.whyBefore(w.At, first) == "" {
+				g.prefer(w.At, first, Applied, network, "makes nodes usable")
+			}
+		}
+	}
+}
+
+// lateNetwork finds a declared order in which all pod networks, or all cloud controller managers, wait for other pods. That is
+// only a warning, because the cluster may come with its own.
+func (o *declaredOrder) lateNetwork(out [][]int) {
+	all := slices.DeleteFunc(slices.Clone(o.Workloads), func(w *index.Workload) bool { return !slices.Contains(o.forNodes, w.At) })
+	pods := o.needNodes()
+	awaitedBy := func(first *index.Workload) int {
+		return slices.IndexFunc(pods, func(w *index.Workload) bool {
+			return startsPods(w.Item) && o.whyBefore(w.At, first.At) != "" && o.graph.awaits(first.At, w.At, out)
+		})
+	}
+	for _, alike := range text.Group(all, func(w *index.Workload) bool { return tolerates(w, uninitialized) }) {
+		if slices.ContainsFunc(alike, func(w *index.Workload) bool { return awaitedBy(w) < 0 }) {
+			continue
+		}
+		first, w := alike[0], pods[awaitedBy(alike[0])]
+		p := manifests.Warningf("%s can never become ready if nodes need %s, because %s", w.Where(), first.Where(), o.whyBefore(w.At, first.At))
+		p.Object, p.Missing, p.Severity = w.ID, first.ID, manifests.Warning
+		o.graph.deadlocks = append(o.graph.deadlocks, p)
+	}
+}
