@@ -1,6 +1,8 @@
 package drill_test
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -100,5 +102,13 @@ func TestClassesOfOneShare(t *testing.T) {
 				t.Errorf("the plan allows it: %v", kept.Changes)
 			}
 		})
+	}
+}
+
+func TestActing(t *testing.T) {
+	const cronJob = "{apiVersion: batch/v1, kind: CronJob, metadata: {name: %s, namespace: a}, spec: {suspend: %t, jobTemplate: {spec: {template: {spec: {containers: [{image: x}]}}}}}}\n---\n"
+	in := fmt.Sprintf(cronJob, "charge", false) + fmt.Sprintf(cronJob, "idle", true) + deployment("web", "{containers: [{name: c, image: x}]}")
+	if got := drill.Acting(parse(t, in)); !slices.Equal(got, []string{"CronJob.batch a/charge"}) {
+		t.Errorf("these act: %v", got)
 	}
 }
