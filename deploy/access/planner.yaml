@@ -76,9 +76,9 @@ rules:
   - apiGroups: [openstack.k-orc.cloud]
     resources: [images]
     verbs: [get]
-  # A hosted control plane needs its DataStore, and a deletion waits for the Secrets of its TenantControlPlane.
+  # A deletion waits for the Secrets of a hosted control plane that is still being deleted.
   - apiGroups: [kamaji.clastix.io]
-    resources: [datastores, tenantcontrolplanes]
+    resources: [tenantcontrolplanes]
     verbs: [get]
   # A quota must have room for the next cluster when this one is gone.
   - apiGroups: [""]
@@ -104,6 +104,10 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: refloat-planner-management}
 rules:
+  # A hosted control plane needs its DataStore.
+  - apiGroups: [kamaji.clastix.io]
+    resources: [datastores]
+    verbs: [get]
   - apiGroups: [""]
     resources: [namespaces]
     resourceNames: [kube-system]

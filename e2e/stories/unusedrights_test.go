@@ -61,6 +61,7 @@ var absent = map[string]string{
 	"operator.cluster.x-k8s.io":   "Cluster API is installed without the operator",
 	"helm.toolkit.fluxcd.io":      "it runs no helm-controller",
 	"ipam.metal3.io":              "only TestGuards defines its kinds",
+	"kamaji.clastix.io":           "it has no hosted control planes",
 	"metal3.io":                   "it has no provider for bare metal",
 	"openstack.k-orc.cloud":       "it has no provider for OpenStack",
 	"ipam.cluster.x-k8s.io":       "its kinds come with a provider",

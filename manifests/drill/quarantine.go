@@ -23,12 +23,12 @@ func Apply(objects []manifests.Object, units []manifests.Unit, o Options) (*Resu
 	t.accounts()
 	byKind(d, t)
 	unknownKinds(d)
-	if len(d.refusals) > 0 {
-		return nil, d.refusals
-	}
 	unused(d)
 	routes(d)
 	withoutRealStorage(d, t.pods)
+	if len(d.refusals) > 0 {
+		return nil, d.refusals
+	}
 	(&backends{d, t.deadServices(), outsideServices(d)}).disconnect()
 	t.unanswered()
 	t.withoutNodePools()
@@ -44,7 +44,8 @@ func Acting(objects []manifests.Object) (names []string) {
 	t := newTriage(newDraft(objects, Options{}))
 	t.workloads()
 	for _, w := range t.pods {
-		if w.treatment == stopped && len(t.changes[w.at]) > 0 && nested.Field(objects[w.at].Object, "spec", "replicas") != int64(0) {
+		runs := len(t.changes[w.at]) > 0 && nested.Field(objects[w.at].Object, "spec", "replicas") != int64(0)
+		if w.treatment == stopped && runs && (w.product == nil || !w.product.InitializesNodes) {
 			names = append(names, w.id.String())
 		}
 	}

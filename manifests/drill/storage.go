@@ -4,6 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -87,11 +90,27 @@ func (s *storage) realStorage() {
 			}
 		case index.StorageClass:
 			if !createsEmpty(o.Object) && s.mine(i) {
+				if !s.o.Temporary && s.irreplaceable(o) {
+					s.refuse(i, "has no substitute, and its driver is not known to create empty volumes",
+						"if it does, add "+entryFor(o.ID(), Keep)+" with a reason to spec.drill.overrides of the plan")
+				}
 				s.classes[o.GetName()] = true
 				s.omit(i, "Storage", "its driver is not known to create empty volumes, so "+realData)
 			}
 		}
 	}
+}
+
+// irreplaceable reports whether claims would stay pending without a class: it is the default, or an operator names it in its claims.
+func (s *storage) irreplaceable(class manifests.Object) bool {
+	names := func(fields map[string]any) bool {
+		return fields["storageClassName"] == class.GetName() || fields["storageClass"] == class.GetName()
+	}
+	isDefault := class.GetAnnotations()["storageclass.kubernetes.io/is-default-class"] == "true"
+	return isDefault || slices.ContainsFunc(s.objects, func(o manifests.Object) bool {
+		custom := builtin.Lookup(o.GroupKind()) == nil && o.GetKind() != "HelmRelease" && o.GroupKind() != index.Application
+		return custom && slices.ContainsFunc(nested.AllMaps(o.Object), names)
+	})
 }
 
 // freed removes the reference to an omitted volume or class from a claim. It reports whether

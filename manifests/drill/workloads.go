@@ -135,7 +135,7 @@ func (t *triage) judge(w *workload) {
 		t.refuse(w.at, "would exchange routes with real routers ("+peers(w)+")", "")
 	case p == nil:
 		why := t.access.credentials(w)
-		if why == "" && nested.Bool(w.pod, "hostNetwork") && !t.o.Temporary {
+		if why == "" && escapes(w) && !t.o.Temporary {
 			why = "runs on the network of its nodes, where no NetworkPolicy applies"
 		}
 		if why != "" {
@@ -153,6 +153,13 @@ func (t *triage) judge(w *workload) {
 		w.treatment = serves
 		t.record(w.at, "KnownController", "runs unchanged", fmt.Sprintf("%s: %s", p.Name, p.Why))
 	}
+}
+
+// escapes reports whether a workload uses the network of its nodes for an unknown purpose.
+func escapes(w *workload) bool {
+	return nested.Bool(w.pod, "hostNetwork") && !slices.ContainsFunc(kinds.Controllers(), func(c *kinds.Controller) bool {
+		return c.UsesNodeNetwork && slices.ContainsFunc(workloads.Containers(w.pod), c.HasContainer)
+	})
 }
 
 // peers returns the first flag of a workload that names real routers, or an empty string.

@@ -4,6 +4,8 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/nested"
+
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -21,8 +23,8 @@ var serviceAddresses = []kinds.Path{
 // Add adds the hosts of a manifest or of a live object.
 func (h Hosts) Add(u *unstructured.Unstructured) {
 	id := manifests.IDOf(u)
-	names := kinds.Of(id.GroupKind()).Hosts.Strings(u.Object)
-	if id.GroupKind() == Service {
+	names := kinds.Of(id.GroupKind()).Served(u.Object)
+	if id.GroupKind() == Service && nested.String(u.Object, "spec", "type") != "ExternalName" {
 		names = append(kinds.AnnotatedHosts(u.GetAnnotations()), id.Name+"."+id.Namespace)
 		for _, path := range serviceAddresses {
 			names = append(names, path.Strings(u.Object)...)
@@ -46,7 +48,8 @@ func (h Hosts) Serving(host string) (id manifests.ID, certain bool) {
 
 func canonicalHost(name string) string {
 	name = strings.ToLower(strings.TrimSuffix(strings.TrimSpace(name), "."))
-	return strings.TrimSuffix(strings.TrimSuffix(name, ".svc.cluster.local"), ".svc")
+	name, _, _ = strings.Cut(name+".", ".svc.") // a cluster can have any domain
+	return strings.TrimSuffix(name, ".")
 }
 
 // HostOf returns the host of a URL, of HOST:PORT, or of an address for Git such as git@HOST:PATH; empty if it has none.

@@ -39,6 +39,8 @@ type Controller struct {
 	// it leaves the real cluster alone.
 	InitializesNodes bool `json:"initializesNodes"`
 
+	// UsesNodeNetwork is true if it has hostNetwork only to serve its own cluster, so that a drill can run it.
+	UsesNodeNetwork bool `json:"usesNodeNetwork"`
 	// Drill is what a drill does with it, and Why the reason. Without Drill, it counts as any other workload.
 	Drill DrillAction `json:"drill"`
 	Why   string      `json:"why"`

@@ -178,8 +178,9 @@ type Facts struct {
 	ScaleTarget Path `json:"scaleTarget"`
 	// NodeLabel is the label that has the name of an object on the nodes that it creates.
 	NodeLabel string `json:"nodeLabel"`
-	// Hosts is the path of the host names that an object serves.
-	Hosts Path `json:"hosts"`
+	// Hosts is the path of the host names that an object serves or publishes. Without ServesIf, it always serves them.
+	Hosts    Path      `json:"hosts"`
+	ServesIf Condition `json:"servesIf"`
 
 	// Servers are the paths of the addresses that must answer before an object becomes ready.
 	Servers []Path `json:"servers"`
@@ -197,6 +198,14 @@ type Facts struct {
 	// Repository and Chart are the paths of the address and the chart that the controller downloads.
 	Repository Path `json:"repository"`
 	Chart      Path `json:"chart"`
+}
+
+// Served returns the hosts of an object whose servers are in its cluster.
+func (f *Facts) Served(object map[string]any) []string {
+	if f.Hosts == "" || !f.ServesIf.allows(object, nil, false) {
+		return nil
+	}
+	return f.Hosts.Strings(object)
 }
 
 // Release has the paths of the settings with which an object installs Facts.Chart.

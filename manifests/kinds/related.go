@@ -116,7 +116,7 @@ type Derivation struct {
 	From *Related `json:"from"`
 	// By are field managers. One of them must have written the object.
 	By []string `json:"by"`
-	// UnlessEdited is true if the case does not apply after a user wrote the object by hand. The managers in By are no users.
+	// UnlessEdited is true if the case does not apply after a user or a tool such as Helm wrote the object, unless that is in By.
 	UnlessEdited bool `json:"unlessEdited"`
 	// Why is the reason that reports give.
 	Why string `json:"why"`

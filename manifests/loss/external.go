@@ -29,7 +29,7 @@ func (j *judge) externalResources() []Item {
 		item := Item{What: Data, ID: l.ID, By: last(l.Writers), Outside: string(kind.Type)}
 		stays := kind.Stays(l.Object, j.namespaceAnnotations(l))
 		item.Class, item.Reason = j.orDisposable(l, "the drain deletes its external resource with all data (to keep it, set "+kind.Keep+")")
-		if stays == "" && kind.IsIdentity() && item.Class == Lost && !j.WaivesData(l.ID) {
+		if stays == "" && kind.IsIdentity() && item.Class == Lost && !j.WaivesData(l.ID) && len(l.Owners) == 0 { // else it would keep its owner
 			stays = "it is an identity"
 		}
 		switch {

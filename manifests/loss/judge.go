@@ -84,6 +84,9 @@ func Judge(c Contents, rules Rules) *Preview {
 		if u := c.Live[i].Object; u != nil {
 			j.hosts.Add(u)
 		}
+		if id := c.Live[i].ID; id.GroupKind() == index.Service {
+			j.hosts[id.Name] = id // the pods of its namespace need only the name
+		}
 	}
 	for i := range c.Live {
 		j.add(j.object(&c.Live[i]))
@@ -196,6 +199,7 @@ func (j *judge) extraClass(l *verify.Live) (Class, string) {
 		return InGit, "it is the account of a hub that was removed from the plan"
 	}
 	if l.ID.Name == manifests.DrainGuard && l.ID.Group == "admissionregistration.k8s.io" {
+		j.preview.Risks = append(j.preview.Risks, l.ID.String()+" admits no new claim or load balancer; unless a teardown is running, delete it")
 		return Derived, "a drain has added it"
 	}
 	heldBack := l.Reason == verify.LeftAlone || l.Maker == manifests.Suspended

@@ -7,9 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
 // caveatOfDriver returns why the data of a CSI driver may be deleted with the cluster. It is empty if
@@ -31,12 +29,12 @@ func (j *judge) caveatOfCSI(pv *unstructured.Unstructured, driver string) string
 	return caveatOfDriver(driver)
 }
 
-// caveatOfServer returns a reason if a Service of the cluster serves the volume. SMB addresses
+// caveatOfServer returns a reason if the cluster serves the volume. SMB addresses
 // have the form //server/share.
 func (j *judge) caveatOfServer(address string) string {
 	host, _, _ := strings.Cut(strings.TrimLeft(address, "/"), "/")
 	if j.serves(host) {
-		return "it is served by a Service of the cluster (" + host + "), which is deleted too"
+		return "it is served by the cluster (" + host + "), which is deleted too"
 	}
 	return ""
 }
@@ -44,7 +42,5 @@ func (j *judge) caveatOfServer(address string) string {
 // serves reports whether a host is in the cluster.
 func (j *judge) serves(host string) bool {
 	_, served := j.hosts.Serving(host)
-	ofService := strings.HasSuffix(host, ".svc") || strings.Contains(host, ".svc.cluster.local")
-	isService := func(l verify.Live) bool { return l.ID.Name == host && l.ID.GroupKind() == index.Service }
-	return served || ofService || slices.ContainsFunc(j.Live, isService)
+	return served || strings.Contains(host+".", ".svc.")
 }

@@ -53,10 +53,10 @@ func described(s *set, g *draft) {
 	}
 }
 
-// serversOf returns the objects behind the addresses that an object needs.
+// serversOf returns the Services behind the addresses that an object needs.
 func (s *set) serversOf(it *index.Item) (servers []int) {
 	for _, path := range it.Facts().Servers {
-		if id, certain := s.Hosts.Serving(index.HostOf(it.Text(path))); certain {
+		if id, _ := s.Hosts.Serving(index.HostOf(it.Text(path))); id.GroupKind() == index.Service {
 			servers = append(servers, s.at(id, true))
 		}
 	}

@@ -34,17 +34,18 @@ func tolerates(w *index.Workload, key string) bool {
 	})
 }
 
-// needNodes returns the workloads that start only on usable nodes.
-func (s *set) needNodes() []*index.Workload {
-	return slices.DeleteFunc(slices.Clone(s.Workloads), func(w *index.Workload) bool { return nested.Bool(w.Pod, "hostNetwork") })
+// needs reports whether the pods of a workload start only after those of one that enables nodes.
+func needs(w, enabler *index.Workload) bool {
+	runsEarly := tolerates(enabler, uninitialized) && (tolerates(w, uninitialized) || tolerates(w, ""))
+	return !nested.Bool(w.Pod, "hostNetwork") && !runsEarly
 }
 
 // nodesFirst applies what makes nodes usable before all other pods. Weaker edges, such as those of webhooks, give way to that.
 func nodesFirst(s *set, g *draft, declared *declaredOrder) {
 	for _, first := range s.forNodes {
-		for _, w := range s.needNodes() {
-			if declared.whyBefore(w.At, first) == "" {
-				g.prefer(w.At, first, Applied, network, "makes nodes usable")
+		for _, w := range s.Workloads {
+			if needs(w, first) && declared.whyBefore(w.At, first.At) == "" {
+				g.prefer(w.At, first.At, Applied, network, "makes nodes usable")
 			}
 		}
 	}
@@ -53,18 +54,16 @@ func nodesFirst(s *set, g *draft, declared *declaredOrder) {
 // lateNetwork finds a declared order in which all pod networks, or all cloud controller managers, wait for other pods. That is
 // only a warning, because the cluster may come with its own.
 func (o *declaredOrder) lateNetwork(out [][]int) {
-	all := slices.DeleteFunc(slices.Clone(o.Workloads), func(w *index.Workload) bool { return !slices.Contains(o.forNodes, w.At) })
-	pods := o.needNodes()
 	awaitedBy := func(first *index.Workload) int {
-		return slices.IndexFunc(pods, func(w *index.Workload) bool {
-			return startsPods(w.Item) && o.whyBefore(w.At, first.At) != "" && o.graph.awaits(first.At, w.At, out)
+		return slices.IndexFunc(o.Workloads, func(w *index.Workload) bool {
+			return needs(w, first) && startsPods(w.Item) && o.whyBefore(w.At, first.At) != "" && o.graph.awaits(first.At, w.At, out)
 		})
 	}
-	for _, alike := range text.Group(all, func(w *index.Workload) bool { return tolerates(w, uninitialized) }) {
+	for _, alike := range text.Group(o.forNodes, func(w *index.Workload) bool { return tolerates(w, uninitialized) }) {
 		if slices.ContainsFunc(alike, func(w *index.Workload) bool { return awaitedBy(w) < 0 }) {
 			continue
 		}
-		first, w := alike[0], pods[awaitedBy(alike[0])]
+		first, w := alike[0], o.Workloads[awaitedBy(alike[0])]
 		p := manifests.Warningf("%s can never become ready if nodes need %s, because %s", w.Where(), first.Where(), o.whyBefore(w.At, first.At))
 		p.Object, p.Missing, p.Severity = w.ID, first.ID, manifests.Warning
 		o.graph.deadlocks = append(o.graph.deadlocks, p)

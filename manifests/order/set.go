@@ -27,7 +27,7 @@ type set struct {
 	// poolKinds are the kinds of the items that create nodes.
 	poolKinds []schema.GroupKind
 	// forNodes are the workloads that make nodes usable.
-	forNodes []int
+	forNodes []*index.Workload
 }
 
 // newSet sorts the objects by rank and ID, so that the result does not depend on the input
@@ -69,7 +69,7 @@ func newSet(objects []manifests.Object, known *units) (*set, manifests.Problems)
 				it.ID, first.Origin, it.Origin))
 		}
 	}
-	s.forNodes = podPositions(slices.DeleteFunc(slices.Clone(s.Workloads), func(w *index.Workload) bool { return !enablesNodes(w) }))
+	s.forNodes = slices.DeleteFunc(slices.Clone(s.Workloads), func(w *index.Workload) bool { return !enablesNodes(w) })
 	return s, faults
 }
 

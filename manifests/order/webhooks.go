@@ -49,7 +49,7 @@ func interceptions(s *set, g *draft) {
 // edge could cause a deadlock. Then only the custom resources of groups that the webhook names wait.
 // Without the edge, they would be applied before the webhook can set defaults or reject them.
 func (s *set) canWait(i, c int, in index.Interceptor) bool {
-	if slices.Contains(s.forNodes, i) {
+	if slices.ContainsFunc(s.forNodes, func(w *index.Workload) bool { return w.At == i }) {
 		return false
 	}
 	injector := kinds.CAInjector(s.Items[c].Annotations)

@@ -23,7 +23,7 @@ func byProduct(s stray, known map[manifests.ID]bool) string {
 	exists := func(id manifests.ID) bool { return known[id] }
 	m := kinds.Metadata{ID: s.id, Generation: s.generation, Labels: s.labels, Annotations: s.annotations, Managers: s.managers}
 	for _, d := range facts.Derived {
-		edited := slices.ContainsFunc(s.managers, func(manager string) bool { return ByHand(manager) && !slices.Contains(d.By, manager) })
+		edited := slices.ContainsFunc(s.managers, func(manager string) bool { return deployed(manager) && !slices.Contains(d.By, manager) })
 		if (!d.UnlessEdited || !edited) && d.Applies(m, exists) {
 			return d.Why
 		}

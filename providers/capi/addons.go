@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -55,7 +57,7 @@ func (c *Catalog) AddOns(ctx context.Context, inc Incarnation, m *template.Manif
 
 // addOnsReturn returns a RefusedError if a record that an add-on is installed would outlive the cluster. The Helm add-on
 // provider 0.6.4 keeps the HelmReleaseProxy of InstallOnce, and finds it by the name of the next cluster.
-func (c *Checks) addOnsReturn(ctx context.Context, line *lineage) error {
+func (c *Checks) addOnsReturn(ctx context.Context, line *lineage, m *template.Manifests) error {
 	inc := line.inc
 	kinds, err := c.catalog.kinds(ctx)
 	at := slices.IndexFunc(kinds, func(kind schema.GroupVersionKind) bool { return kind.Kind == "HelmReleaseProxy" })
@@ -73,9 +75,10 @@ func (c *Checks) addOnsReturn(ctx context.Context, line *lineage) error {
 		if err != nil {
 			return err
 		}
-		if !goes && nested.String(proxy.Object, "spec", "reconcileStrategy") == "InstallOnce" {
+		adopted := slices.ContainsFunc(proxy.GetOwnerReferences(), func(o metav1.OwnerReference) bool { return m.IndexOf(o.Kind, o.Name) >= 0 })
+		if !goes && !adopted && nested.String(proxy.Object, "spec", "reconcileStrategy") == "InstallOnce" {
 			return refusedf(v1beta1.ReasonUnrecoverable, "%s outlives Cluster %s, so the next one would never get its chart. "+
-				"Move its HelmChartProxy into the cluster path, or use reconcileStrategy: Continuous; then delete this object", describe(&proxy), inc)
+				"Use reconcileStrategy: Continuous, or move its HelmChartProxy into the cluster path", describe(&proxy), inc)
 		}
 	}
 	return nil

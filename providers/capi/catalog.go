@@ -97,7 +97,7 @@ func (c *Catalog) kinds(ctx context.Context) ([]schema.GroupVersionKind, error) 
 	return kinds, nil
 }
 
-// definedBy returns the kind of a CRD in a version that it serves. It is empty if the CRD is gone, or has never had objects.
+// definedBy returns the kind of a CRD in a version that it serves. It is empty if the CRD is gone, or serves nothing.
 func (c *Catalog) definedBy(ctx context.Context, name string) (gvk schema.GroupVersionKind, _ error) {
 	var list unstructured.UnstructuredList
 	list.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinitionList"))

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -126,8 +128,11 @@ func (c *Checks) dataStoreExists(ctx context.Context, m *template.Manifests) err
 			continue
 		}
 		about := newMetadata(schema.GroupVersionKind{Group: "kamaji.clastix.io", Version: "v1alpha1", Kind: "DataStore"})
-		if err := c.clusters.Reader.Get(ctx, client.ObjectKey{Name: name}, about); apierrors.IsNotFound(err) {
+		switch err := c.clusters.Reader.Get(ctx, client.ObjectKey{Name: name}, about); {
+		case apierrors.IsNotFound(err):
 			return src.Errorf("spec.dataStoreName names DataStore %s, which does not exist; create it first", name)
+		case err != nil && !apierrors.IsForbidden(err) && !meta.IsNoMatchError(err):
+			return fmt.Errorf("read DataStore %s: %w", name, err)
 		}
 	}
 	return nil

@@ -175,7 +175,7 @@ func (c *Checks) Obstacles(ctx context.Context, m *template.Manifests) error {
 			return err
 		}
 	}
-	if err := cmp.Or(c.addOnsReturn(ctx, line), c.dataStoreExists(ctx, m)); err != nil {
+	if err := cmp.Or(c.addOnsReturn(ctx, line, m), c.dataStoreExists(ctx, m)); err != nil {
 		return err
 	}
 	if _, err := c.toAdopt(ctx, m, obs); err != nil {

@@ -34,7 +34,7 @@ func actsTwice(ctx context.Context, s *Subject) []Finding {
 		return nil
 	}
 	var plans v1beta1.RecoveryPlanList
-	if err := s.Client.List(ctx, &plans, client.InNamespace(s.plan.Namespace)); err != nil {
+	if err := s.Client.List(ctx, &plans, client.InNamespace(s.plan.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return failure(fmt.Errorf("find the plans that fail over to this one: %w", err))
 	}
 	at := slices.IndexFunc(plans.Items, func(p v1beta1.RecoveryPlan) bool {

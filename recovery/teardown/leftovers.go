@@ -3,6 +3,7 @@ package teardown
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -45,7 +46,7 @@ func LeftBy(run *v1beta1.RecoveryRun) (left []v1beta1.RecordedLeftover) {
 		return nil
 	}
 	for _, l := range deletion.Drain.Left {
-		if collides(l) {
+		if collides(l) && (l.Object == "" || !strings.HasSuffix(l.ID, l.Object)) { // nothing can request what has no ID yet
 			left = append(left, v1beta1.RecordedLeftover{Kind: l.Kind, ID: l.ID, Run: run.Name, LeftAt: *at})
 		}
 	}

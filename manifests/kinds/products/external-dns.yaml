@@ -22,6 +22,7 @@ controllers:
 kinds:
   - match: [DNSEndpoint.externaldns.k8s.io]
     hosts: spec.endpoints.dnsName
+    servesIf: "false"
     external: {type: DNSName, id: "{spec.endpoints.dnsName}"}
 ---
 image: registry.k8s.io/external-dns/external-dns

@@ -23,7 +23,10 @@ kinds:
         when: "!(spec.?target.creationPolicy.orValue('') in ['Merge', 'None'])"
   - match: [ClusterExternalSecret.external-secrets.io]
     creates:
-      - {kind: Secret, names: ["{spec.externalSecretSpec.target.name}", "{spec.externalSecretName}", "{metadata.name}"], namespaces: ["*"]}
+      - kind: Secret
+        names: ["{spec.externalSecretSpec.target.name}", "{spec.externalSecretName}", "{metadata.name}"]
+        namespaces: ["*"]
+        when: "!(spec.?externalSecretSpec.target.creationPolicy.orValue('') in ['Merge', 'None'])"
   # That leaves PushSecret and ClusterPushSecret.
   - match: ["*.external-secrets.io"]
     except: ["*ExternalSecret.external-secrets.io", "*SecretStore.external-secrets.io"]

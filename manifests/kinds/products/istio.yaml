@@ -19,6 +19,7 @@ kinds:
     noPods: true
   - match: [VirtualService.networking.istio.io]
     hosts: spec.hosts
+    servesIf: has(spec.gateways)
   # If the chart cannot be read, no container shows that istiod runs.
   - match: [HelmRelease.helm.toolkit.fluxcd.io, Application.argoproj.io]
     creates:

@@ -5,10 +5,8 @@ nodeDirectories: [/opt/local-path-provisioner, /var/openebs]
 ephemeralDrivers: [csi.spiffe.io]
 controllers:
   - name: an agent of the node
-    images: [node-exporter, kube-proxy, "*node-cache", flannel, "antrea-*", "multus-cni", csi-node-driver-registrar]
-    names: [node-exporter, prometheus-node-exporter]
-    drill: Run
-    why: it uses the network of its node only for the cluster itself
+    images: [node-exporter, kube-proxy, "*node-cache", flannel, "antrea-*", "multus-cni"]
+    usesNodeNetwork: true
   - name: SPIFFE CSI driver
     images: [spiffe-csi-driver]
     drill: Run
@@ -74,4 +72,4 @@ want:
 ---
 image: quay.io/prometheus/node-exporter
 want:
-  drill: runs unchanged
+  drill: is unchanged

@@ -6,7 +6,7 @@ kinds:
       - VaultDynamicSecret.secrets.hashicorp.com
       - VaultPKISecret.secrets.hashicorp.com
     creates:
-      - {kind: Secret, names: ["{spec.destination.name}", "{metadata.name}"]}
+      - {kind: Secret, names: ["{spec.destination.name}", "{metadata.name}"], when: "spec.?destination.create.orValue(true)"}
   - match: [VaultAuth.secrets.hashicorp.com]
     mistakes:
       - rule: trusts-old-cluster

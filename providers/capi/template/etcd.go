@@ -47,7 +47,7 @@ func etcdPrefix(config map[string]any) string {
 	return ""
 }
 
-// StartsEmpty returns an InputError if the new cluster would find the data of the old one in an external database.
+// StartsEmpty returns an InputError if the new cluster would find the data of the old one in a database or on a claim.
 func (m *Manifests) StartsEmpty(read ReadLive) error {
 	return cmp.Or(m.etcdStays(read), m.datastoreStays(read), m.claimsStay(read))
 }

@@ -50,7 +50,9 @@ func (m *Manifests) authority(src Source) secret.Purpose {
 	}
 	name := src.Object.GetName()
 	kind := nested.String(src.Object.Object, "type")
-	if suffix, named := strings.CutPrefix(name, m.Name+"-"); named && SigningKeys[suffix] != "" {
+	suffix, named := strings.CutPrefix(name, m.Name+"-")
+	forCloud := suffix == "token" && !m.HasSigningKey(src.Object)
+	if named && SigningKeys[suffix] != "" && !forCloud {
 		return secret.Purpose(suffix)
 	}
 	for _, purpose := range append([]secret.Purpose{secret.Kubeconfig}, kept...) {

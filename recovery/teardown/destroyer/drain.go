@@ -1,6 +1,7 @@
 package destroyer
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -52,10 +53,14 @@ func (d *Destroyer) survey(ctx context.Context, a action.Attempt) (any, error) {
 	began := d.Clock.Now()
 	target, err := d.outgoing(ctx, a.Observation)
 	var found drain.Survey
+	var unlisted error
 	if err == nil {
 		bounded, cancel := context.WithTimeout(ctx, recovery.SilenceTimeout)
 		defer cancel()
-		found, err = d.Drainer.Survey(bounded, target, d.mandate(bounded, a.Run))
+		found, err = d.Drainer.Survey(bounded, target, d.mandate(bounded, a.Run, func(err error) { unlisted = err }))
+	}
+	if unlisted != nil {
+		return teardown.Surveyed{}, unlisted
 	}
 	silent := d.Work.Silence(a.Run.UID, err != nil, began)
 	if err == nil {
@@ -98,23 +103,28 @@ func (d *Destroyer) drain(ctx context.Context, a action.Attempt) (any, error) {
 	defer cancel()
 	d.Points.KeepSecretsAgain(bounded, a.Run)
 	since := d.Clock.Now()
-	return d.Drainer.Drain(bounded, target, drain.Options{
-		Newest: newest(record), Limit: limit, Mandate: d.mandate(bounded, a.Run), Kept: teardown.KeptOutside(record),
+	var unlisted error
+	mandate := d.mandate(bounded, a.Run, func(err error) { unlisted = err; cancel() })
+	out, err := d.Drainer.Drain(bounded, target, drain.Options{
+		Newest: newest(record), Limit: limit, Mandate: mandate, Kept: teardown.KeptOutside(record),
 		Guard: d.Guard(a.Observation, target),
 		Progress: func(reason, waiting string) {
 			a.Tell(work.Progress{Reason: reason, Waiting: waiting, Since: since, Until: until})
 		},
 	})
+	return out, cmp.Or(unlisted, err)
 }
 
-// mandate returns what the drain of a run may delete. Few clusters have cloud resources, so it lists the other plans only when asked.
-func (d *Destroyer) mandate(ctx context.Context, run *v1beta1.RecoveryRun) drain.Mandate {
+// mandate returns what the drain of a run may delete. Few clusters have cloud resources, so it lists the other plans only when
+// asked. If that fails, it spares the resource and calls fail.
+func (d *Destroyer) mandate(ctx context.Context, run *v1beta1.RecoveryRun, fail func(error)) drain.Mandate {
 	m := teardown.DrainMandate(run, d.Clock.Now())
 	others := sync.OnceValues(func() (map[string]string, error) { return d.namedByOthers(ctx, run) })
 	m.NamedBy = func(key string) string {
 		named, err := others()
 		if err != nil {
-			return "the plans could not be listed, and another one"
+			fail(fmt.Errorf("list the plans that may use the same cloud resources: %w", err))
+			return "another plan"
 		}
 		return named[key]
 	}

@@ -274,7 +274,7 @@ func (c Client) Resume(ctx context.Context) error {
 	c.Served = nil // only workloads are needed
 	contents, err := c.Look(ctx)
 	if err != nil {
-		return err
+		return errors.Join(append(failed, err)...)
 	}
 	for _, w := range workloads(contents) {
 		if w.before == "" {

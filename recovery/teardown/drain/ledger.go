@@ -123,7 +123,9 @@ func Ledger(c Contents, newest time.Time, m Mandate) []Entry {
 		add(Volume, refTo(kindVolume, v), v.Spec.PersistentVolumeReclaimPolicy != corev1.PersistentVolumeReclaimDelete, handle(v))
 	}
 	for i := range c.Claims {
-		if claim := &c.Claims[i]; claim.Spec.VolumeName == "" && claim.Annotations[provisioner] != "" {
+		claim := &c.Claims[i]
+		recent := !newest.IsZero() && claim.CreationTimestamp.After(newest) // an older one is stuck
+		if recent && claim.Spec.VolumeName == "" && claim.Annotations[provisioner] != "" {
 			add(Volume, refTo(kindClaim, claim), false, "for "+refTo(kindClaim, claim).String())
 		}
 	}

@@ -72,7 +72,7 @@ func retentions(c Contents, newest time.Time, m Mandate) map[types.UID]retention
 func (t *externalObject) retention(newest time.Time, m Mandate) (retention, bool) {
 	id := manifests.ID{Group: t.kind.Group, Kind: t.kind.GroupKind.Kind, Namespace: t.Namespace, Name: t.Name}
 	waived := t.disposable || m.MayLose == nil || m.MayLose(id)
-	key := keyOf(t.kind.GroupKind, cmp.Or(t.id, t.Name))
+	key := keyOf(t.kind, t.id, t.Name)
 	switch {
 	case t.kind.Composes:
 		return retention{}, false

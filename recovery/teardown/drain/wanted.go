@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 
@@ -95,12 +93,16 @@ func Asks(wants []Wanted, kind, id string) *Wanted {
 func Named(objects []manifests.Object) (keys []string) {
 	for _, o := range objects {
 		if kind := kinds.ExternalOf(o.GroupKind(), nil); kind != nil && kind.Type == kinds.CloudResource && !kind.Composes {
-			keys = append(keys, keyOf(kind.GroupKind, cmp.Or(kind.ID.Text(o.Object), o.GetName())))
+			keys = append(keys, keyOf(kind, kind.ID.Text(o.Object), o.GetName()))
 		}
 	}
 	return text.Distinct(keys)
 }
 
-func keyOf(kind schema.GroupKind, id string) string {
-	return text.Digest(kind.String() + " " + id)[:12]
+// keyOf uses the ID only if a manifest can have it. Other controllers write it into the live object.
+func keyOf(kind *kinds.ExternalKind, id, name string) string {
+	if kind.FoundByID {
+		name = cmp.Or(id, name)
+	}
+	return text.Digest(kind.GroupKind.String() + " " + name)[:12]
 }
