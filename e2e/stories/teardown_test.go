@@ -99,7 +99,11 @@ func drainIsCancelled(t *testing.T, s *story) {
 		return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "PersistentVolumeClaim outside/outside to be released")
 	})
 	// The status says the same before and after the drain stops the database, so the run may not change again.
-	eventually(t, "the database to stop", func(context.Context) (bool, error) { return stopped(t, kube, "db"), nil })
+	eventually(t, "the database to stop", func(context.Context) (bool, error) { return stopped(t, kube), nil })
+	guards := kube.AdmissionregistrationV1().ValidatingAdmissionPolicyBindings()
+	if _, err := guards.Get(t.Context(), "refloat-drain", metav1.GetOptions{}); err != nil {
+		t.Errorf("the drain has no guard: %v", err)
+	}
 	if _, err := kube.CoreV1().Services("outside").Get(t.Context(), "web", metav1.GetOptions{}); err == nil {
 		t.Error("the load balancer is there after the drain went on to claims")
 	}
@@ -108,8 +112,8 @@ func drainIsCancelled(t *testing.T, s *story) {
 	}
 	box.must(t, "run", "cancel", id, "-n", "default", "--reason", "wrong cluster")
 	run := await(t, id, "the end", func(r *v1beta1.RecoveryRun) bool { return r.Status.FinishedAt != nil })
-	if run.Status.Deletion.Drain.ResumedAt == nil || stopped(t, kube, "db") {
-		t.Errorf("what was stopped was not started again: %+v", run.Status.Deletion.Drain)
+	if _, err := guards.Get(t.Context(), "refloat-drain", metav1.GetOptions{}); run.Status.Deletion.Drain.ResumedAt == nil || err == nil {
+		t.Errorf("the guard stays: %+v", run.Status.Deletion.Drain)
 	}
 	flux, err := kube.AppsV1().Deployments("outside").Get(t.Context(), "kustomize-controller", metav1.GetOptions{})
 	if err != nil || *flux.Spec.Replicas != 2 {
@@ -120,14 +124,14 @@ func drainIsCancelled(t *testing.T, s *story) {
 	s.teardown(t)
 }
 
-// stopped reports whether a StatefulSet is scaled to zero.
-func stopped(t *testing.T, kube kubernetes.Interface, name string) bool {
+// stopped reports whether no pod of the database has a node.
+func stopped(t *testing.T, kube kubernetes.Interface) bool {
 	t.Helper()
-	set, err := kube.AppsV1().StatefulSets("outside").Get(t.Context(), name, metav1.GetOptions{})
+	pods, err := kube.CoreV1().Pods("outside").List(t.Context(), metav1.ListOptions{LabelSelector: "app=db", FieldSelector: "spec.nodeName!="})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return *set.Spec.Replicas == 0
+	return len(pods.Items) == 0
 }
 
 // letGo removes the finalizers, as the driver does when a volume is deleted.
