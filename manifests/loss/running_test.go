@@ -4,11 +4,15 @@ package loss_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"k8s.io/client-go/rest"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -181,7 +185,44 @@ func abortedRelease(t *testing.T, objects []manifests.Object) {
 	})
 }
 
+// failingList has an API that answers discovery, and no list.
+func failingList(t *testing.T, objects []manifests.Object) {
+	config := rest.CopyConfig(plane.Config)
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
+		return roundTripper(func(r *http.Request) (*http.Response, error) {
+			if strings.HasSuffix(r.URL.Path, "/traps") {
+				return nil, errors.New("no answer in time")
+			}
+			return next.RoundTrip(r)
+		})
+	})
+	definitions := schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}
+	create(t, definitions, "kubectl-create", `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: traps.example.net},
+		spec: {group: example.net, scope: Cluster, names: {kind: Trap, plural: traps}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}`)
+	testenv.Eventually(t, "the list to fail", func() error {
+		if _, err := loss.Inspect(t.Context(), objects, loss.Options{Config: config, Simulated: true}); !strings.Contains(fmt.Sprint(err), "traps") {
+			return fmt.Errorf("the error is %q", fmt.Sprint(err))
+		}
+		return nil
+	})
+	p, err := loss.Inspect(t.Context(), objects, loss.Options{Config: config, Simulated: true, Save: true, Rules: loss.Rules{MayBePartial: true}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	named := slices.ContainsFunc(p.Lost, func(i loss.Item) bool {
+		return i.ID.Name == "v1.example.net" && strings.Contains(i.Reason, "in no snapshot")
+	})
+	if !p.Partial || !named || len(p.Objects) < len(objects) {
+		t.Errorf("%d objects are saved, and this is lost: %+v", len(p.Objects), p.Lost)
+	}
+}
+
+type roundTripper func(*http.Request) (*http.Response, error)
+
+func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
 func silentAPI(t *testing.T, objects []manifests.Object) {
+	failingList(t, objects)
 	services := schema.GroupVersionResource{Group: "apiregistration.k8s.io", Version: "v1", Resource: "apiservices"}
 	create(t, services, "kubectl-create", `{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.wardle.example.com},
 		spec: {group: wardle.example.com, version: v1, groupPriorityMinimum: 100, versionPriority: 1, insecureSkipTLSVerify: true,

@@ -4,7 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"sync/atomic"
+
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 
 	"golang.org/x/sync/errgroup"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -26,6 +29,8 @@ type verifier struct {
 	// lane limits the dry runs in flight.
 	lane chan struct{}
 	seen []atomic.Bool
+	// silent has the API versions that readOrSkip has given up.
+	silent sync.Map
 }
 
 func newVerifier(objects []manifests.Object, o Options, client *cluster.Client) *verifier {
@@ -60,7 +65,7 @@ func (v *verifier) run(ctx context.Context) error {
 	group, inner := errgroup.WithContext(ctx)
 	group.SetLimit(listsAtOnce)
 	for _, p := range v.passes() {
-		v.spawn(group, func() error { return v.read(inner, p) })
+		v.spawn(group, func() error { return v.readOrSkip(inner, p) })
 	}
 	if err := group.Wait(); err != nil {
 		return err
@@ -112,6 +117,26 @@ func (v *verifier) passes() []pass {
 func (v *verifier) needsFields(r cluster.Resource) bool {
 	gk := r.GroupVersionKind().GroupKind()
 	return gk == cluster.StorageClassKind.GroupKind() || len(guarded(gk)) > 0 && controllers[gk.Kind] == nil || v.classifier.wants(r)
+}
+
+// readOrSkip is read, but skips an API of an add-on whose list fails, if the caller can do without it. Such an API can
+// answer discovery and still hang.
+func (v *verifier) readOrSkip(ctx context.Context, p pass) error {
+	gv := p.resource.GroupVersion()
+	if _, silent := v.silent.Load(gv); silent && !p.compare {
+		return nil
+	}
+	err := v.read(ctx, p)
+	needed := p.compare || builtin.Lookup(p.resource.GroupVersionKind().GroupKind()) != nil
+	if err == nil || ctx.Err() != nil || needed || v.Listing == nil || v.Listing.Unanswered == nil {
+		return err
+	}
+	v.classifier.mu.Lock()
+	defer v.classifier.mu.Unlock()
+	if _, known := v.silent.Swap(gv, true); !known {
+		v.Listing.Unanswered(gv)
+	}
+	return nil
 }
 
 // read reads one list. It reads only metadata if no object needs to be compared.

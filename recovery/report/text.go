@@ -206,7 +206,7 @@ func (r *Report) loss(b *bytes.Buffer) {
 		b.WriteString("\ndeleted on the management cluster:\n  " + strings.Join(r.Deleted, "\n  ") + "\n")
 	}
 	if r.LossUnknown != "" {
-		b.WriteString("\ndata loss unknown: " + r.LossUnknown + "\n")
+		b.WriteString("\ndata loss unknown: " + r.LossUnknown + "\nno snapshot has the objects of that cluster\n")
 	}
 	if r.Loss != nil {
 		lost := "lost"
