@@ -117,6 +117,8 @@ func unreported(u *unstructured.Unstructured, env Environment) Assessment {
 		return notProvable("its operator does not run on a simulated cluster")
 	case awaited:
 		return progressing("%s", h.WithoutStatus)
+	case h != nil && h.NeedsNoStatus:
+		return healthy("")
 	}
 	return env.settling(u, notReported())
 }

@@ -224,6 +224,8 @@ type Health struct {
 	Rules []HealthRule `json:"rules"`
 	// WithoutStatus is the message for an object without a status, if a run has to wait for one.
 	WithoutStatus string `json:"withoutStatus"`
+	// NeedsNoStatus is true if its operator usually writes no status, although its CRD has one.
+	NeedsNoStatus bool `json:"needsNoStatus"`
 }
 
 // HealthRule gives a status to the objects for which a condition holds.

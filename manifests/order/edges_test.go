@@ -349,3 +349,14 @@ func TestCustomResourcesWaitForTheirInjectedWebhook(t *testing.T) {
 		}
 	}
 }
+
+// An operator that is bound to cluster-admin has no role that names its kinds.
+func TestKnownOperatorAfterItsCRDs(t *testing.T) {
+	crd := strings.ReplaceAll(widgets, "example.com", "monitoring.coreos.com")
+	for image, want := range map[string]bool{"quay.io/prometheus-operator/prometheus-operator:v0.93.0": true, "example.com/shop:1": false} {
+		g := build(t, docs(crd, deployment("operator", `{containers: [{name: a, image: "`+image+`"}]}`)), order.Options{})
+		if got := strings.Join(edges(g), "\n"); strings.Contains(got, "its CRD") != want {
+			t.Errorf("with the image %s, the edges are %q", image, got)
+		}
+	}
+}

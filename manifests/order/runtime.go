@@ -3,6 +3,7 @@ package order
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -108,9 +109,21 @@ func startChecks(s *set, g *draft) {
 	}
 }
 
-// ownCRDs makes an operator wait for the CRDs that come with it. Otherwise it exits, and the kubelet delays its next start.
+// ownCRDs makes an operator wait for the CRDs that come with it. Otherwise it exits, or ignores their kinds until it starts again.
+// Its roles tell which those are. If it has all rights, only the file of its product does.
 func ownCRDs(s *set, g *draft, declared *declaredOrder) {
 	operators := s.Operators()
+	for _, c := range kinds.Controllers() {
+		running := sync.OnceValue(func() []*index.Workload {
+			other := func(w *index.Workload) bool { return w.ID.Group == "batch" || !c.RunsIn(w.Unstructured) }
+			return slices.DeleteFunc(slices.Clone(s.Workloads), other)
+		})
+		for _, crd := range s.CRDs {
+			if c.Handles.Match(crd.Kind) {
+				operators[crd.Kind] = append(operators[crd.Kind], running()...)
+			}
+		}
+	}
 	for _, crd := range s.CRDs {
 		for _, w := range operators[crd.Kind] {
 			if w.Origin.Unit == crd.By.Origin.Unit && declared.whyBefore(w.At, crd.By.At) == "" {

@@ -101,11 +101,9 @@ func (c *classifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, 
 			s.managers = append(s.managers, entry.Manager)
 		}
 	}
+	c.addInput(r, m)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if m.UID != "" && builtin.Lookup(s.id.GroupKind()) == nil {
-		c.custom[string(m.UID)] = metav1.OwnerReference{APIVersion: r.GroupVersion().String(), Kind: r.Kind, Name: m.Name, UID: m.UID}
-	}
 	if _, rendered := c.rendered(s.id); rendered {
 		c.listed(r, m, whole, Rendered, "it is in the repository")
 		return
@@ -119,6 +117,15 @@ func (c *classifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, 
 	}
 	s.live = c.listed(r, m, whole, "", "")
 	c.strays = append(c.strays, s)
+}
+
+// addInput remembers a custom resource, because what an operator creates from it may have its UID.
+func (c *classifier) addInput(r cluster.Resource, o metav1.Object) {
+	if uid := o.GetUID(); uid != "" && builtin.Lookup(r.GroupVersionKind().GroupKind()) == nil {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.custom[string(uid)] = metav1.OwnerReference{APIVersion: r.GroupVersion().String(), Kind: r.Kind, Name: o.GetName(), UID: uid}
+	}
 }
 
 // group counts an object that is not extra. The caller must hold the lock.

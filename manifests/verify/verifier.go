@@ -158,6 +158,8 @@ func (v *verifier) read(ctx context.Context, p pass) error {
 		}
 		if listed {
 			v.classifier.stray(p.resource, metadataOf(u), u)
+		} else {
+			v.classifier.addInput(p.resource, u)
 		}
 		if rendered && v.objects[i].GroupVersionKind() == u.GroupVersionKind() {
 			return v.check(ctx, group, i, u)

@@ -51,10 +51,6 @@ kinds:
       omit: true
       rule: Certificates
       why: it would request certificates from an external CA
-  - match: [Bundle.trust.cert-manager.io]
-    creates:
-      - {kind: Secret, names: ["{metadata.name}"], namespaces: ["*"]}
-      - {kind: ConfigMap, names: ["{metadata.name}"], namespaces: ["*"]}
   - match: [Certificate.cert-manager.io, Issuer.cert-manager.io]
     noPods: true
   - match: [Ingress.networking.k8s.io, Gateway.gateway.networking.k8s.io]
@@ -117,7 +113,7 @@ kinds:
         message: gets a new certificate from Let's Encrypt in each new cluster, which allows 5 for the same names and then one every 34 hours
         fix: Add the Secret that it writes (secretName) to spec.keptSecrets of a RecoveryPlan, or use the staging server.
         unlessKept: true
-  - match: [Bundle.trust.cert-manager.io, Certificate.cert-manager.io]
+  - match: [Certificate.cert-manager.io]
     harmless: true
   # A root that only an Issuer uses is nearly always that of a webhook, and may change.
   - match: [Certificate.cert-manager.io]

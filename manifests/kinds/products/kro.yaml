@@ -1,5 +1,9 @@
 name: kro
+ran: 0.9.4
 source: github.com/kubernetes-sigs/kro v0.9.4
+controllers:
+  - images: [kro/kro]
+    handles: [ResourceGraphDefinition.kro.run, "*.internal.kro.run"]
 kinds:
   - match: [ResourceGraphDefinition.kro.run]
     health: {conditions: [Ready]}

@@ -1,4 +1,5 @@
 name: Prometheus Operator
+ran: 0.93.0
 source: github.com/prometheus-operator/prometheus-operator, commit 6adcebc5 (August 2026); only kinds and the names of
   the removed fields were checked
 controllers:
@@ -16,7 +17,8 @@ kinds:
       - Alertmanager.monitoring.coreos.com
       - ThanosRuler.monitoring.coreos.com
     image: image
-    health: {conditions: [Available, Reconciled]}
+    # An operator that has started before the CRDs ignores these objects, and looks healthy itself.
+    health: {conditions: [Available, Reconciled], withoutStatus: the Prometheus operator has not seen it yet}
   - match: [Prometheus.monitoring.coreos.com, PrometheusAgent.monitoring.coreos.com]
     drill:
       allowCredentials: true
@@ -52,6 +54,14 @@ kinds:
       - AlertmanagerConfig.monitoring.coreos.com
       - ScrapeConfig.monitoring.coreos.com
     noPods: true
+    health: {needsNoStatus: true} # only a feature gate makes the operator write one
+  # The flag --kubelet-service asks for it.
+  - match: [Service]
+    derived:
+      - when: labels[?'k8s-app'].orValue('') == 'kubelet'
+        by: [PrometheusOperator]
+        unlessEdited: true
+        why: the Prometheus operator lists the kubelets in it
   - match:
       - "*Monitor.monitoring.coreos.com"
       - PrometheusRule.monitoring.coreos.com
@@ -76,3 +86,21 @@ object:
 want:
   drill: sends nothing
   drilled: 'spec: {route: {receiver: "null"}, receivers: [{name: "null"}]}'
+---
+object: {apiVersion: monitoring.coreos.com/v1, kind: Alertmanager}
+want:
+  health: 'Progressing: the Prometheus operator has not seen it yet'
+---
+object:
+  apiVersion: monitoring.coreos.com/v1
+  kind: ServiceMonitor
+  status: {bindings: [{resource: prometheuses, name: main, namespace: shop}]}
+want:
+  health: Healthy
+---
+object:
+  apiVersion: v1
+  kind: Service
+  metadata: {labels: {k8s-app: kubelet}, managedFields: [{manager: PrometheusOperator}]}
+want:
+  derived: the Prometheus operator lists the kubelets in it

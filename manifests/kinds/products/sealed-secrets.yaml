@@ -1,4 +1,5 @@
 name: Sealed Secrets
+ran: 0.39.0
 source: github.com/bitnami-labs/sealed-secrets, commit 86671a88 (after v0.36.6); only the image and the name of the Secret were checked
 # These parts are code:
 # - manifests/check/sealedsecrets and manifests/check/lint/sealed.go check that the keys of a plan open each SealedSecret.
