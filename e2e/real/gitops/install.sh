@@ -1,6 +1,6 @@
 #!/bin/sh
 # install.sh installs the programs of this suite into the user's cache directory unless they are there, and links them
-# into bin/real. TOOL=argocd or TOOL=flux installs only those of one tool.
+# into bin/real. TOOL=argocd, TOOL=flux or TOOL=operators installs only those.
 set -eu
 cd "$(dirname "$0")/../../.."
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/refloat/programs links=$PWD/bin/real
@@ -16,28 +16,54 @@ conda() {
 	ln -sf "$prefix/bin/$2" "$links/$2"
 }
 
-# flux DIR PROGRAM links a controller that the module in DIR pins, and its manifests as PROGRAM.config.
-flux() {
-	module=github.com/fluxcd/$2
+# build DIR PROGRAM PACKAGE links a program that the module in DIR pins.
+build() {
 	program=$cache/$2-$(cksum <"$1/go.mod" | cut -d' ' -f1)
 	[ -x "$program" ] || {
 		echo "Building $2, which takes some minutes the first time" >&2
-		${GO:-go} -C "$1" build -ldflags='-s -w' -o "$program" "$module"
+		${GO:-go} -C "$1" build -ldflags='-s -w' -o "$program" "$3"
 	}
 	ln -sf "$program" "$links/$2"
-	${GO:-go} -C "$1" mod download "$module"
-	ln -sfn "$(${GO:-go} -C "$1" list -m -f '{{.Dir}}' "$module")/config" "$links/$2.config"
 }
 
-# These are the releases that this Argo CD bundles.
-conda kustomize=5.8.1 kustomize
-conda kubernetes-helm=3.19 helm
-if [ "${TOOL:-}" != flux ]; then
+# manifests DIR PROGRAM MODULE PATH links a directory of a module that DIR pins as PROGRAM.config.
+manifests() {
+	${GO:-go} -C "$1" mod download "$3"
+	ln -sfn "$(${GO:-go} -C "$1" list -m -f '{{.Dir}}' "$3")/$4" "$links/$2.config"
+}
+
+# flux DIR PROGRAM links a controller of Flux and its manifests.
+flux() {
+	build "$1" "$2" "github.com/fluxcd/$2"
+	manifests "$1" "$2" "github.com/fluxcd/$2" config
+}
+
+# operator PROGRAM MODULE PACKAGE CRDS links an operator and its CRDs. The last two are paths in the module.
+operator() {
+	build e2e/real/gitops/programs/operators "$1" "$2/$3"
+	manifests e2e/real/gitops/programs/operators "$1" "$2" "$4"
+}
+
+selected() { [ "${TOOL:-$1}" = "$1" ]; }
+
+if selected argocd || selected flux; then
+	# These are the releases that this Argo CD bundles.
+	conda kustomize=5.8.1 kustomize
+	conda kubernetes-helm=3.19 helm
+fi
+if selected argocd; then
 	conda argocd-cli=3.4.3 argocd
 	conda redis-server=8 redis-server
 fi
-if [ "${TOOL:-}" != argocd ]; then
+if selected flux; then
 	flux e2e/real/gitops/programs/helm-controller helm-controller
 	flux e2e/support/testenv/fluxpeer/controller kustomize-controller
 	flux e2e/real/software/programs/source-controller source-controller
+fi
+if selected operators; then
+	operator kro github.com/kubernetes-sigs/kro cmd/controller helm/crds
+	operator sealed-secrets-controller github.com/bitnami/sealed-secrets cmd/controller helm/sealed-secrets/crds
+	build e2e/real/gitops/programs/operators kubeseal github.com/bitnami/sealed-secrets/cmd/kubeseal
+	operator trust-manager github.com/cert-manager/trust-manager cmd/trust-manager deploy/crds
+	operator prometheus-operator github.com/prometheus-operator/prometheus-operator cmd/operator example/prometheus-operator-crd
 fi

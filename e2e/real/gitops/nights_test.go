@@ -206,7 +206,7 @@ func (b *bed) wakeWithBadTemplate(template, says string) *cluster {
 	if b.t.Log(woken.Stderr); woken.Code != fellBack || !strings.Contains(woken.Stderr, says) {
 		b.t.Fatalf("the wake exits with %d, and must say %q", woken.Code, says)
 	}
-	last := slices.MaxFunc(b.runs(), func(x, y v1beta1.RecoveryRun) int { return x.Status.StartedAt.Compare(y.Status.StartedAt.Time) })
+	last := b.lastRun()
 	b.assertFellBack(&last, good)
 	return b.revertBad()
 }
