@@ -44,6 +44,26 @@ operator() {
 	manifests e2e/real/gitops/programs/operators "$1" "$2" "$4"
 }
 
+# external_secrets VERSION links External Secrets and its CRDs. It would compile the SDKs of all clouds, and has no build tags
+# in this version, so a copy of the module registers only the fake provider. The module's own go.sum pins the rest.
+external_secrets() {
+	module=github.com/external-secrets/external-secrets program=$cache/external-secrets-$1
+	source=$(cd / && ${GO:-go} mod download "$module@$1" && ${GO:-go} list -m -f '{{.Dir}}' "$module@$1")
+	[ -x "$program" ] || (
+		echo "Building external-secrets, which takes some minutes the first time" >&2
+		copy=$(mktemp -d)
+		trap 'rm -rf "$copy"' EXIT
+		cp -R "$source/." "$copy"
+		chmod -R u+w "$copy"
+		for part in provider generator; do
+			echo "package register; import _ \"$module/pkg/$part/fake\"" >"$copy/pkg/$part/register/register.go"
+		done
+		${GO:-go} -C "$copy" build -trimpath -ldflags='-s -w' -o "$program" .
+	)
+	ln -sf "$program" "$links/external-secrets"
+	ln -sfn "$source/config/crds/bases" "$links/external-secrets.config"
+}
+
 selected() { [ "${TOOL:-$1}" = "$1" ]; }
 
 if selected argocd || selected flux; then
@@ -66,4 +86,5 @@ if selected operators; then
 	build e2e/real/gitops/programs/operators kubeseal github.com/bitnami/sealed-secrets/cmd/kubeseal
 	operator trust-manager github.com/cert-manager/trust-manager cmd/trust-manager deploy/crds
 	operator prometheus-operator github.com/prometheus-operator/prometheus-operator cmd/operator example/prometheus-operator-crd
+	external_secrets v0.16.2
 fi

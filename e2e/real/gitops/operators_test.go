@@ -33,14 +33,14 @@ import (
 )
 
 // operatorNames are the names of the programs, and of their images.
-var operatorNames = []string{"kro", "sealed-secrets-controller", "trust-manager", "prometheus-operator"}
+var operatorNames = []string{"kro", "sealed-secrets-controller", "trust-manager", "external-secrets", "prometheus-operator"}
 
 var services = core.WithResource("services")
 
 // made has what the operators create from the examples. A rebuild that ends before all of it exists has misjudged their health.
 var made = map[schema.GroupVersionResource][]string{
 	configMaps:   {"blog", "roots"},
-	secrets:      {"sealed", "roots"},
+	secrets:      {"sealed", "roots", "owned", "orphan", "everywhere"},
 	services:     {"blog"},
 	deployments:  {"blog"},
 	statefulSets: {"prometheus-main", "alertmanager-main"},

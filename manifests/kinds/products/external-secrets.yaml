@@ -1,4 +1,5 @@
 name: external-secrets
+ran: 0.16.2, with only its fake provider
 source: github.com/external-secrets/external-secrets, commit cc5bfbc2 (August 2026); only images and kinds were checked
 # These parts are code:
 # - manifests/drill/credentials.go looks at the keys of the Secret to come.
