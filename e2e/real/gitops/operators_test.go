@@ -57,7 +57,9 @@ func TestNightsWithOperators(t *testing.T) {
 			key = newKeyPair(t)
 			return operatorFiles(t, key)
 		},
-		program: func(c *cluster, container corev1.Container, _ string) *hostpods.Program { return operatorProgram(c, container, key) },
+		program: func(c *cluster, container corev1.Container, _ string) *hostpods.Program {
+			return operatorProgram(c, container, key)
+		},
 	})
 	must(t, b.management.Create(t.Context(), &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
