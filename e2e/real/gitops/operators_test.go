@@ -44,7 +44,7 @@ var made = map[schema.GroupVersionResource][]string{
 	services:     {"blog"},
 	deployments:  {"blog"},
 	statefulSets: {"prometheus-main", "alertmanager-main"},
-	claims:       {"data-prometheus-main-0"},
+	claims:       {"data-prometheus-main-0", "pages"},
 }
 
 // TestNightsWithOperators rebuilds and deletes a cluster NIGHTS times with the default policies, while real operators act in it.
@@ -106,13 +106,17 @@ func (c *cluster) assertOperatorsAreDone() {
 	}
 }
 
-// assertDrainHolds deletes the cluster. The load balancer and the disk must be released, and their operators must not get new ones.
+// assertDrainHolds deletes the cluster. The load balancer and the disks must be released, and no operator may get a new one.
 func (c *cluster) assertDrainHolds() {
 	ofServices, ofClaims := c.comingsAndGoings(services), c.comingsAndGoings(claims)
 	said := c.Must("teardown", plan, "--confirm", plan)
 	c.t.Log(said.Stderr + said.Stdout)
-	want := []string{"DELETED Service sites/blog", "DELETED PersistentVolumeClaim sites/data-prometheus-main-0"}
-	if events := slices.Concat(ofServices(), ofClaims()); !slices.Equal(events, want) {
+	want := []string{
+		"DELETED PersistentVolumeClaim sites/data-prometheus-main-0",
+		"DELETED PersistentVolumeClaim sites/pages",
+		"DELETED Service sites/blog",
+	}
+	if events := slices.Sorted(slices.Values(append(ofServices(), ofClaims()...))); !slices.Equal(events, want) {
 		c.t.Errorf("the drain has the events %q; want %q", events, want)
 	}
 	drain := c.lastRun().Status.Deletion.Drain

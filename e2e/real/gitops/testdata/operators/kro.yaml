@@ -56,3 +56,31 @@ apiVersion: kro.run/v1alpha1
 kind: Site
 metadata: {name: blog, namespace: sites}
 spec: {image: "example.com/blog:1"}
+---
+# No product file knows this API group. kro creates the claim again, and the input of another operator.
+apiVersion: kro.run/v1alpha1
+kind: ResourceGraphDefinition
+metadata: {name: cache}
+spec:
+  schema: {apiVersion: v1, group: platform.example.com, kind: Cache, spec: {size: string}}
+  resources:
+    - id: disk
+      template:
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: "${schema.metadata.name}", annotations: {refloat.dev/disposable: it is a cache}}
+        spec: {storageClassName: disks, accessModes: [ReadWriteOnce], resources: {requests: {storage: "${schema.spec.size}"}}}
+    - id: password
+      template:
+        apiVersion: external-secrets.io/v1
+        kind: ExternalSecret
+        metadata: {name: "${schema.metadata.name}"}
+        spec:
+          secretStoreRef: {kind: ClusterSecretStore, name: vault}
+          target: {creationPolicy: Orphan}
+          data: [{secretKey: password, remoteRef: {key: db}}]
+---
+apiVersion: platform.example.com/v1
+kind: Cache
+metadata: {name: pages, namespace: sites}
+spec: {size: 1Gi}
