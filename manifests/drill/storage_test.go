@@ -117,8 +117,8 @@ func TestActing(t *testing.T) {
 func TestWhatNoGuardReaches(t *testing.T) {
 	const class = "{apiVersion: storage.k8s.io/v1, kind: StorageClass, provisioner: x, metadata: {name: nas, annotations: {storageclass.kubernetes.io/is-default-class: '%t'}}}"
 	for in, refusal := range map[string]string{
-		deployment("d", "{hostNetwork: true, containers: [{name: c, image: keepalived}]}"):                                                                            "network of its nodes",
-		deployment("d", "{hostNetwork: true, containers: [{name: c, image: prometheus/node-exporter}]}"):                                                              "",
+		deployment("d", "{hostNetwork: true, containers: [{name: c, image: keepalived}]}"):                                                                "network of its nodes",
+		deployment("d", "{hostNetwork: true, containers: [{name: c, image: prometheus/node-exporter}]}"):                                                  "",
 		deployment("d", "{hostNetwork: true, containers: [{name: c, image: node-exporter}, {name: s3, image: x, env: [{name: AWS_SECRET_ACCESS_KEY}]}]}"): "cloud credentials",
 		fmt.Sprintf(class, true): "has no substitute",
 		fmt.Sprintf(class, false) + "\n---\n{apiVersion: example.com/v1, kind: Database, metadata: {name: a, namespace: a}, spec: {storage: {storageClass: nas}}}": "has no substitute",

@@ -13,7 +13,9 @@ import (
 
 // deployers are the field managers of tools that write what a person has asked for. An object that one of them wrote was
 // installed outside the repository, or is left from an earlier commit.
-var deployers = []string{manifests.FieldManager, "helm", "helm-controller", "kustomize-controller", "argocd-controller", "Terraform", "flux"}
+var deployers = []string{
+	manifests.FieldManager, "helm", "helm-controller", "kustomize-controller", "argocd-controller", "Terraform", "flux",
+}
 
 // deployed reports whether a field manager belongs to a user or to a tool that applies manifests.
 func deployed(manager string) bool { return ByHand(manager) || slices.Contains(deployers, manager) }

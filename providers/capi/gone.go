@@ -38,12 +38,12 @@ func (w *Workloads) APIServer(ctx context.Context, inc Incarnation) (*APIServer,
 func (s *APIServer) Answers(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, goneTimeout)
 	defer cancel()
-	config, errConfig := rest.TLSConfigFor(&rest.Config{TLSClientConfig: rest.TLSClientConfig{ServerName: s.Name, CAData: s.CA}})
+	transport, errConfig := rest.TransportFor(&rest.Config{TLSClientConfig: rest.TLSClientConfig{ServerName: s.Name, CAData: s.CA}})
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, s.URL+"/version", nil)
 	if err != nil || errConfig != nil {
 		return false
 	}
-	answer, err := (&http.Transport{TLSClientConfig: config, Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}).RoundTrip(request)
+	answer, err := transport.RoundTrip(request)
 	if err != nil {
 		return false
 	}

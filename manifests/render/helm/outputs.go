@@ -42,7 +42,8 @@ type outcome struct {
 
 // entries decodes entries of the cache into the types of parsed YAML, several times faster than the parser.
 var entries, _ = cbor.DecOptions{
-	DefaultMapType: reflect.TypeFor[map[string]any](), IntDec: cbor.IntDecConvertSigned, UTF8: cbor.UTF8DecodeInvalid, MaxNestedLevels: 1000,
+	DefaultMapType: reflect.TypeFor[map[string]any](), IntDec: cbor.IntDecConvertSignedOrFail,
+	UTF8: cbor.UTF8DecodeInvalid, MaxNestedLevels: 1000,
 }.DecMode() // it fails only for invalid options
 
 // Start returns a function that runs the templates of a request, so that a later Render of that request need not.

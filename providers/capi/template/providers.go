@@ -53,7 +53,8 @@ var known = merge([]provider{
 	},
 	{ // The Services of hosted control planes, which are on the management cluster. These fields end the keys of annotations.
 		claims: []field{
-			{is: endpoint, path: "alpha.kubernetes.io/hostname"}, {is: endpoint, path: "io/loadBalancerIPs"}, {is: endpoint, path: "tf/loadBalancerIPs"},
+			{is: endpoint, path: "alpha.kubernetes.io/hostname"},
+			{is: endpoint, path: "io/loadBalancerIPs"}, {is: endpoint, path: "tf/loadBalancerIPs"},
 			{is: endpoint, path: "io/ips"}, {is: endpoint, path: "loadBalancerIP"},
 		},
 	},

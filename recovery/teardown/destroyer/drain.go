@@ -131,7 +131,8 @@ func (d *Destroyer) mandate(ctx context.Context, run *v1beta1.RecoveryRun, fail 
 	return m
 }
 
-// namedByOthers returns a plan for each cloud resource of other clusters. It asks the API server, because a shard caches only its own plans.
+// namedByOthers returns a plan for each cloud resource of other clusters. It asks the API server, because a shard caches
+// only its own plans.
 func (d *Destroyer) namedByOthers(ctx context.Context, run *v1beta1.RecoveryRun) (map[string]string, error) {
 	named := map[string]string{}
 	var plans v1beta1.RecoveryPlanList

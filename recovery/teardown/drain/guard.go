@@ -27,7 +27,8 @@ spec:
     resourceRules:
       - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [persistentvolumeclaims]}
       - {apiGroups: [""], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [services]}
-      - {apiGroups: [networking.k8s.io, gateway.networking.k8s.io], apiVersions: ["*"], operations: [CREATE], resources: [ingresses, gateways]}
+      - {apiGroups: [networking.k8s.io], apiVersions: [v1], operations: [CREATE], resources: [ingresses]}
+      - {apiGroups: [gateway.networking.k8s.io], apiVersions: ["*"], operations: [CREATE], resources: [gateways]}
   validations:
     - expression: >-
         request.dryRun && request.namespace + '/' + object.metadata.name != 'kube-system/` + manifests.DrainGuard + `' ||
