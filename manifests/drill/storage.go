@@ -89,8 +89,8 @@ func (s *storage) realStorage() {
 				s.omit(i, "Storage", realData)
 			}
 		case index.StorageClass:
-			if !createsEmpty(o.Object) && s.mine(i) {
-				if !s.o.Temporary && s.irreplaceable(o) {
+			if !s.o.Temporary && !createsEmpty(o.Object) && s.mine(i) { // a temporary sandbox provisions all classes itself
+				if s.irreplaceable(o) {
 					s.refuse(i, "has no substitute, and its driver is not known to create empty volumes",
 						"if it does, add "+entryFor(o.ID(), Keep)+" with a reason to spec.drill.overrides of the plan")
 				}
@@ -101,7 +101,8 @@ func (s *storage) realStorage() {
 	}
 }
 
-// irreplaceable reports whether claims would stay pending without a class: it is the default, or an operator names it in its claims.
+// irreplaceable reports whether claims would stay pending without a class: it is the default, or the drill cannot
+// change the claims, because an operator makes them or the plan keeps them.
 func (s *storage) irreplaceable(class manifests.Object) bool {
 	names := func(fields map[string]any) bool {
 		return fields["storageClassName"] == class.GetName() || fields["storageClass"] == class.GetName()
@@ -109,7 +110,7 @@ func (s *storage) irreplaceable(class manifests.Object) bool {
 	isDefault := class.GetAnnotations()["storageclass.kubernetes.io/is-default-class"] == "true"
 	return isDefault || slices.ContainsFunc(s.objects, func(o manifests.Object) bool {
 		custom := builtin.Lookup(o.GroupKind()) == nil && o.GetKind() != "HelmRelease" && o.GroupKind() != index.Application
-		return custom && slices.ContainsFunc(nested.AllMaps(o.Object), names)
+		return (custom || s.o.Keeps(o.ID())) && slices.ContainsFunc(nested.AllMaps(o.Object), names)
 	})
 }
 

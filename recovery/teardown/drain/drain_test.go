@@ -266,3 +266,18 @@ func preconditions(t *testing.T) {
 		t.Errorf("%+v, %v", out, err)
 	}
 }
+
+func TestGuardOutlivesALostAnswer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		web := service(about("a", "web"), lb)
+		c, kube := cluster(&web)
+		lost := false
+		kube.PrependReactor("patch", "validatingadmissionpolicies", func(clienttesting.Action) (bool, runtime.Object, error) {
+			lost = !lost
+			return lost, nil, errors.New("connection reset")
+		})
+		if out, err := c.Drain(t.Context(), quietly(t0)); err != nil || !out.Complete || len(out.Refused) > 0 {
+			t.Errorf("%+v, %v", out, err)
+		}
+	})
+}

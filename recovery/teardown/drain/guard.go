@@ -6,6 +6,9 @@ import (
 	"strings"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/util/retry"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -49,10 +52,16 @@ const probeEvery, probeFor = 100 * time.Millisecond, 5 * time.Second
 // addGuard keeps operators from creating again what the drain deletes, and waits until the API server applies that.
 func (c Client) addGuard(ctx context.Context) error {
 	api, o := c.Kubernetes.AdmissionregistrationV1(), metav1.PatchOptions{FieldManager: manager, Force: new(true)}
-	_, err := api.ValidatingAdmissionPolicies().Patch(ctx, manifests.DrainGuard, types.ApplyPatchType, []byte(policy), o)
-	if err == nil {
-		_, err = api.ValidatingAdmissionPolicyBindings().Patch(ctx, manifests.DrainGuard, types.ApplyPatchType, []byte(binding), o)
+	mayPass := func(err error) bool {
+		return ctx.Err() == nil && !apierrors.IsForbidden(err) && !apierrors.IsNotFound(err)
 	}
+	err := retry.OnError(retry.DefaultBackoff, mayPass, func() error {
+		_, err := api.ValidatingAdmissionPolicies().Patch(ctx, manifests.DrainGuard, types.ApplyPatchType, []byte(policy), o)
+		if err == nil {
+			_, err = api.ValidatingAdmissionPolicyBindings().Patch(ctx, manifests.DrainGuard, types.ApplyPatchType, []byte(binding), o)
+		}
+		return err
+	})
 	if err == nil {
 		_ = wait.PollUntilContextTimeout(ctx, probeEvery, probeFor, false, c.isGuarded) // the ledger shows what comes back
 	}
