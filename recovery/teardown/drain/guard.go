@@ -46,7 +46,7 @@ spec: {policyName: ` + manifests.DrainGuard + `, validationActions: [Deny]}
 `
 )
 
-// An API server reloads its policies each second, and tells nobody.
+// An API server reloads its policies each second. No event reports that, so the drain has to poll.
 const probeEvery, probeFor = 100 * time.Millisecond, 5 * time.Second
 
 // addGuard keeps operators from creating again what the drain deletes, and waits until the API server applies that.

@@ -18,7 +18,7 @@ type Mandate struct {
 	Drill bool
 	// MayLose reports whether the data behind an object may be lost; nil allows all.
 	MayLose func(manifests.ID) bool
-	// NamedBy returns who else uses the resource with a key from Named; empty if nobody does. It may be nil.
+	// NamedBy takes a key from Named. It returns the other plan that names that resource, or "". It may be nil.
 	NamedBy func(key string) string
 }
 
