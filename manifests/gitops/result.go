@@ -67,7 +67,10 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 		return nil, d.nothing(skipped)
 	}
 	special := func(o manifests.Object) bool { return o.Rules != nil }
-	if len(units) > len(d.paths) || len(r.Objects) != len(rendered.Objects) || r.Digest == "" || slices.ContainsFunc(r.Objects, special) {
+	expanded := len(units) > len(d.paths) || len(r.Objects) != len(rendered.Objects) || slices.ContainsFunc(r.Objects, special)
+	if d.options.Mode == Lint {
+		r.Digest = ""
+	} else if expanded || r.Digest == "" {
 		if r.Digest, err = digest(r); err != nil {
 			return nil, err
 		}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests"
@@ -93,15 +94,25 @@ func (e *Engine) run(ctx context.Context, j *job, t task) (o outcome) {
 	return o
 }
 
-// twice runs the templates twice, and parses their output.
+// twice runs the templates twice at the same time, and parses their output.
 func (j *job) twice(ctx context.Context, t task) (o outcome) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	again := t
+	again.Now, again.Second = t.Now.Add(later), true
+	var second output
+	var group errgroup.Group
+	group.Go(func() (err error) {
+		second, err = j.inChild(ctx, again)
+		return err
+	})
 	if o.output, o.err = j.inChild(ctx, t); o.err != nil {
-		return o
+		cancel()
 	}
-	t.Now, t.Second = t.Now.Add(later), true
-	second, err := j.inChild(ctx, t)
-	if err != nil {
+	if err := group.Wait(); err != nil && o.err == nil {
 		o.err = fmt.Errorf("%s cannot be rendered a second time: %w", j.Chart, err)
+	}
+	if o.err != nil {
 		return o
 	}
 	o.err = j.decode(ctx, &o, second.Templates)
