@@ -61,7 +61,8 @@ func (b *snapshots) time(ctx context.Context, out io.Writer, s settings) error {
 	objects := testenv.Mixed(snapshotObjects, "snapshot")
 	return onNewCluster(ctx, objects, func(o loss.Options) error {
 		var alone, saved []float64
-		for range max(s.rounds, 1) {
+		// Two checks of one cluster differ by more than a snapshot adds, so the median needs more rounds than other figures.
+		for range 5 * max(s.rounds, 1) {
 			began := time.Now()
 			if _, err := loss.Inspect(ctx, objects, o); err != nil {
 				return err
