@@ -87,6 +87,9 @@ var answers = map[string]func(o manifests.Object, want string) string{
 		_, found := generated.Of([]manifests.Object{o}, nil).LikelyMaker(id)
 		return onlyIf(found, want)
 	},
+	"serves": func(o manifests.Object, _ string) string {
+		return strings.Join(kinds.Of(o.GroupKind()).Served(o.Object), ", ")
+	},
 	"creates": func(o manifests.Object, _ string) string {
 		return list(kinds.Of(o.ID().GroupKind()).Creates, func(c kinds.Creation) []string { return named(c.IDs(o.Object, o.GetNamespace())) })
 	},

@@ -181,6 +181,10 @@ type Facts struct {
 	// Hosts is the path of the host names that an object serves or publishes. Without ServesIf, it always serves them.
 	Hosts    Path      `json:"hosts"`
 	ServesIf Condition `json:"servesIf"`
+	// HostPattern is a regular expression for texts at Hosts that contain the names, such as rules. Its last group is a name.
+	HostPattern *regexp.Regexp `json:"hostPattern"`
+	// Admits are the paths of the kinds or resources whose new objects a policy checks, changes or generates others for.
+	Admits []Path `json:"admits"`
 
 	// Servers are the paths of the addresses that must answer before an object becomes ready.
 	Servers []Path `json:"servers"`
@@ -205,7 +209,18 @@ func (f *Facts) Served(object map[string]any) []string {
 	if f.Hosts == "" || !f.ServesIf.allows(object, nil, false) {
 		return nil
 	}
-	return f.Hosts.Strings(object)
+	return f.HostNames(object)
+}
+
+// HostNames returns the hosts that an object serves or publishes.
+func (f *Facts) HostNames(object map[string]any) (names []string) {
+	if f.HostPattern == nil {
+		return f.Hosts.Strings(object)
+	}
+	for _, match := range f.HostPattern.FindAllStringSubmatch(strings.Join(f.Hosts.Strings(object), "\n"), -1) {
+		names = append(names, match[len(match)-1])
+	}
+	return names
 }
 
 // Release has the paths of the settings with which an object installs Facts.Chart.

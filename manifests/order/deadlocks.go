@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/refloat-dev/refloat/manifests/kinds"
+
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -24,7 +26,11 @@ func (g *Graph) Stuck(existing []manifests.ID) error {
 
 // deadlock records that an object can never become ready, because it needs one that waits for it.
 func (g *draft) deadlock(object, needs manifests.ID, format string, args ...any) {
-	if d := (manifests.Problem{Object: object, Missing: needs, Message: fmt.Sprintf(format, args...)}); !slices.Contains(g.deadlocks, d) {
+	d := manifests.Problem{Object: object, Missing: needs, Message: fmt.Sprintf(format, args...)}
+	if kinds.Of(needs.GroupKind()).Hosts != "" {
+		d.Severity, d.Message = manifests.Warning, d.Message+"; this assumes that no other cluster serves its host"
+	}
+	if !slices.Contains(g.deadlocks, d) {
 		g.deadlocks = append(g.deadlocks, d)
 	}
 }

@@ -32,6 +32,7 @@ func infer(s *set, g *draft, declared *declaredOrder) {
 	ingresses(s, g)
 	namespaceLimits(s, g)
 	admissionPolicies(s, g)
+	enginePolicies(s, g)
 	if !g.simulated {
 		backends(s, g)
 		conversions(s, g)
@@ -53,10 +54,10 @@ func described(s *set, g *draft) {
 	}
 }
 
-// serversOf returns the Services behind the addresses that an object needs.
+// serversOf returns the Services and routes behind the addresses that an object needs.
 func (s *set) serversOf(it *index.Item) (servers []int) {
 	for _, path := range it.Facts().Servers {
-		if id, _ := s.Hosts.Serving(index.HostOf(it.Text(path))); id.GroupKind() == index.Service {
+		if id, certain := s.Hosts.Serving(index.HostOf(it.Text(path))); certain {
 			servers = append(servers, s.at(id, true))
 		}
 	}

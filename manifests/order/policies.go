@@ -1,7 +1,12 @@
 package order
 
 import (
+	"path"
 	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/manifests/kinds"
 
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -36,6 +41,67 @@ func admissionPolicies(s *set, g *draft) {
 			}
 		}
 	}
+}
+
+// enginePolicies does the same for the policies of an engine such as Kyverno, which registers its webhooks only when it runs.
+func enginePolicies(s *set, g *draft) {
+	policies := slices.DeleteFunc(slices.Clone(s.Items), func(it *index.Item) bool { return len(it.Facts().Admits) == 0 })
+	for _, alike := range text.Group(policies, func(it *index.Item) schema.GroupKind { return it.ID.GroupKind() }) {
+		engine := s.controllersOf(alike[0].ID.GroupKind())
+		if len(engine) == 0 {
+			continue
+		}
+		basic := s.basicNamespaces()
+		goesFirst := func(i int) bool {
+			it := s.Items[i]
+			if it.Is(index.Namespace) {
+				return basic[it.ID.Name]
+			}
+			return basic[it.ID.Namespace]
+		}
+		for _, policy := range alike {
+			for _, w := range engine {
+				g.prefer(policy.At, w.At, Ready, conversion, "its policy engine")
+			}
+			matched := slices.DeleteFunc(s.admittedBy(policy), goesFirst)
+			g.join(matched, []int{policy.At}, Ready, interception, policy.ID.String(), "policy")
+		}
+	}
+}
+
+// basicNamespaces returns those with the operators and with what makes nodes usable. A policy engine can need these in ways
+// that no field shows, such as for its nodes, its certificate or its image.
+func (s *set) basicNamespaces() map[string]bool {
+	basic := map[string]bool{metav1.NamespaceNone: true, metav1.NamespaceSystem: true}
+	for _, w := range s.Workloads {
+		isOperator := slices.ContainsFunc(kinds.Controllers(), func(c *kinds.Controller) bool { return c.RunsIn(w.Unstructured) })
+		if isOperator || slices.Contains(s.forNodes, w) {
+			basic[w.ID.Namespace] = true
+		}
+	}
+	return basic
+}
+
+// admittedBy returns the objects of the kinds that a policy names, and for pods their workloads. It ignores selectors,
+// because waiting is harmless.
+func (s *set) admittedBy(policy *index.Item) (matched []int) {
+	names := map[string]bool{}
+	for _, at := range policy.Facts().Admits {
+		for _, name := range at.Strings(policy.Raw) {
+			names[path.Base(name)] = true // as in apps/v1/Deployment
+		}
+	}
+	for _, it := range s.Items {
+		if names[it.ID.Kind] || names[s.Resource(it.ID.GroupKind())] {
+			matched = append(matched, it.At)
+		}
+	}
+	if names["Pod"] || names["pods"] {
+		matched = append(matched, podPositions(s.Workloads)...)
+	}
+	return slices.DeleteFunc(text.Distinct(matched), func(i int) bool {
+		return policy.ID.Namespace != "" && policy.ID.Namespace != s.Items[i].ID.Namespace
+	})
 }
 
 // parameters returns the objects that a binding can give to its policy.

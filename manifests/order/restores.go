@@ -24,7 +24,7 @@ func restores(s *set, g *draft) {
 		if restore == nil {
 			continue
 		}
-		controllers := s.controllersOf(it)
+		controllers := podPositions(s.controllersOf(it.ID.GroupKind()))
 		for _, w := range controllers {
 			g.prefer(r, w, Ready, reference, "runs the restore")
 		}
@@ -34,19 +34,4 @@ func restores(s *set, g *draft) {
 			}
 		}
 	}
-}
-
-// controllersOf returns the workloads that reconcile an item.
-func (s *set) controllersOf(it *index.Item) (found []int) {
-	for _, c := range kinds.Controllers() {
-		if !c.Handles.Match(it.ID.GroupKind()) {
-			continue
-		}
-		for _, w := range s.Workloads {
-			if w.ID.Group == "apps" && c.RunsIn(w.Unstructured) {
-				found = append(found, w.At)
-			}
-		}
-	}
-	return found
 }

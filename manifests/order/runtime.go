@@ -3,7 +3,6 @@ package order
 import (
 	"slices"
 	"strings"
-	"sync"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -113,24 +112,28 @@ func startChecks(s *set, g *draft) {
 // Its roles tell which those are. If it has all rights, only the file of its product does.
 func ownCRDs(s *set, g *draft, declared *declaredOrder) {
 	operators := s.Operators()
-	for _, c := range kinds.Controllers() {
-		running := sync.OnceValue(func() []*index.Workload {
-			other := func(w *index.Workload) bool { return w.ID.Group == "batch" || !c.RunsIn(w.Unstructured) }
-			return slices.DeleteFunc(slices.Clone(s.Workloads), other)
-		})
-		for _, crd := range s.CRDs {
-			if c.Handles.Match(crd.Kind) {
-				operators[crd.Kind] = append(operators[crd.Kind], running()...)
-			}
-		}
-	}
 	for _, crd := range s.CRDs {
-		for _, w := range operators[crd.Kind] {
+		for _, w := range slices.Concat(operators[crd.Kind], s.controllersOf(crd.Kind)) {
 			if w.Origin.Unit == crd.By.Origin.Unit && declared.whyBefore(w.At, crd.By.At) == "" {
 				g.prefer(w.At, crd.By.At, Served, startup, "its CRD")
 			}
 		}
 	}
+}
+
+// controllersOf returns the workloads that reconcile a kind, by the file of their product. Jobs do not keep running.
+func (s *set) controllersOf(gk schema.GroupKind) (running []*index.Workload) {
+	for _, c := range kinds.Controllers() {
+		if !c.Handles.Match(gk) {
+			continue
+		}
+		for _, w := range s.Workloads {
+			if w.ID.Group != "batch" && c.RunsIn(w.Unstructured) {
+				running = append(running, w)
+			}
+		}
+	}
+	return running
 }
 
 func (s *set) nodePoolOf(w *index.Workload) int {

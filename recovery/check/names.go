@@ -52,7 +52,7 @@ func namesLeftBehind(first, second *v1beta1.PublishedNames) []string {
 func hosts(objects []manifests.Object) (names []string) {
 	for _, o := range objects {
 		names = append(names, kinds.AnnotatedHosts(o.GetAnnotations())...)
-		names = append(names, kinds.Of(o.GroupKind()).Hosts.Strings(o.Object)...)
+		names = append(names, kinds.Of(o.GroupKind()).HostNames(o.Object)...)
 	}
 	slices.Sort(names)
 	return slices.Compact(names)

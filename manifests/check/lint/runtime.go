@@ -31,7 +31,7 @@ func deadlocks(c *checker, graph *order.Graph) {
 	for _, d := range graph.Deadlocks {
 		it, needed := c.Get(d.Object), c.Get(d.Missing)
 		inWaves := needed != nil && it != nil && needed.Origin.Unit == it.Origin.Unit && blocking[d.Missing.GroupKind()]
-		if d.Severity == Warning && c.in.Planned { // it is about the network, and the plan knows whether the cluster has one
+		if d.Missing.Group == "apps" && c.in.Planned { // it is about the network, and the plan knows whether the cluster has one
 			if !c.in.NodesUnready {
 				continue
 			}

@@ -1,6 +1,11 @@
 name: Gatekeeper
 source: github.com/open-policy-agent/gatekeeper
+controllers:
+  - images: [gatekeeper]
+    handles: ["*.mutations.gatekeeper.sh"]
 kinds:
+  - match: ["*.mutations.gatekeeper.sh"]
+    admits: [spec.applyTo.kinds, spec.match.kinds.kinds]
   - match: [ConstraintTemplate.templates.gatekeeper.sh]
     health:
       rules:

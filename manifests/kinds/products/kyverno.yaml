@@ -1,6 +1,13 @@
 name: Kyverno
 source: github.com/kyverno/kyverno
+controllers:
+  - images: [kyverno]
+    handles: [ClusterPolicy.kyverno.io, Policy.kyverno.io, "*Policy.policies.kyverno.io"]
 kinds:
+  - match: [ClusterPolicy.kyverno.io, Policy.kyverno.io]
+    admits: [spec.rules.match.resources.kinds, spec.rules.match.any.resources.kinds, spec.rules.match.all.resources.kinds]
+  - match: ["*MutatingPolicy.policies.kyverno.io", "*GeneratingPolicy.policies.kyverno.io"]
+    admits: [spec.matchConstraints.resourceRules.resources]
   - match: ["*.wgpolicyk8s.io", "*.openreports.io", "*.reports.kyverno.io"]
     transient: true
   - match: [ClusterPolicy.kyverno.io]

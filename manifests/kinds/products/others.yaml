@@ -16,6 +16,10 @@ kinds:
     deploys: its controller installs the chart
   - match: [KluctlDeployment.gitops.kluctl.io, Bundle.fleet.cattle.io, ManifestWork.work.open-cluster-management.io]
     deploys: its controller applies the manifests
+  - match: [HTTPProxy.projectcontour.io]
+    hosts: spec.virtualhost.fqdn
+  - match: [Route.route.openshift.io, VirtualServer.k8s.nginx.org]
+    hosts: spec.host
   # The DRA driver of NVIDIA
   - match: [ComputeDomain.resource.nvidia.com]
     creates:

@@ -56,6 +56,10 @@ var known = merge([]provider{
 			{is: endpoint, path: "alpha.kubernetes.io/hostname"},
 			{is: endpoint, path: "io/loadBalancerIPs"}, {is: endpoint, path: "tf/loadBalancerIPs"},
 			{is: endpoint, path: "io/ips"}, {is: endpoint, path: "loadBalancerIP"},
+			{is: endpoint, path: "io/azure-load-balancer-ipv4"}, {is: endpoint, path: "io/azure-load-balancer-ipv6"},
+			{path: "io/azure-pip-name"}, {path: "io/azure-dns-label-name"},
+			{path: "io/aws-load-balancer-name"}, {path: "io/aws-load-balancer-eip-allocations"},
+			{path: "load-balancer.hetzner.cloud/name"}, {path: "io/load-balancer-ip-addresses"},
 		},
 	},
 	{ // AWS, commit 2cf09d785 after v2.10.0
