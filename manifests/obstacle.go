@@ -46,3 +46,8 @@ func (e *SkippedError) Unwrap() error { return e.Err }
 type UnfetchedError struct{ Message string }
 
 func (e *UnfetchedError) Error() string { return e.Message }
+
+// Confined is the error of a part that was not checked, if it can have objects only in some namespaces.
+type Confined struct{ Namespaces []string }
+
+func (*Confined) Error() string { return "is not checked" }

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/refloat-dev/refloat/manifests/redact"
+
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
@@ -107,6 +109,7 @@ func (t *Trial) account() {
 	t.pointToIdle(idle)
 	if len(t.Paths) == 0 && !t.FirstOnly && t.base == nil {
 		t.warnOfIdle(idle, used)
+		t.nameAside()
 	}
 }
 
@@ -172,6 +175,16 @@ func (t *Trial) warnOfIdle(idle, used map[string]bool) {
 		if len(paths) > 0 {
 			c.Add(lint.NotDeployed, lint.Warning, manifests.Origin{File: paths[0]}, "no cluster deploys the manifests in "+some(paths))
 		}
+	}
+}
+
+// nameAside names the directories that were left out for their names, unless a cluster has read them.
+func (t *Trial) nameAside() {
+	unread := slices.DeleteFunc(slices.Clone(t.survey.Aside()), func(dir string) bool {
+		return !entry.Within(dir, t.Tree.Dir) || slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.covers(dir) })
+	})
+	if len(unread) > 0 {
+		t.Say("Nothing refers to the manifests in %s. To check them alone, run refloat try DIR.", redact.Printable(some(unread)))
 	}
 }
 

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/refloat-dev/refloat/internal/nested"
+
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
@@ -88,6 +90,13 @@ func (t *Trial) stopped(c checked) []manifests.Problem {
 	if c.Report == nil || c.Faults != nil {
 		return c.Faults
 	}
+	if slices.ContainsFunc(c.target.Paths, func(p string) bool { return t.awaitsValues(c.target, p) }) && c.Expanded != nil {
+		for _, f := range c.Expanded.Faults {
+			if template, ok := errors.AsType[*helm.TemplateError](f.Err); ok && !template.Syntax {
+				return []manifests.Problem{f}
+			}
+		}
+	}
 	for _, f := range c.Report.Findings {
 		inChart := func(p string) bool {
 			return len(c.target.Values[p]) == 0 && entry.Within(f.Origin.File, p) && chart.IsChart(t.current.FS, p)
@@ -97,6 +106,17 @@ func (t *Trial) stopped(c checked) []manifests.Problem {
 		}
 	}
 	return nil
+}
+
+// awaitsValues reports whether a path is a guessed chart that has empty values for its installer to set. A root hands
+// them down, so the chart that fails without them can be another one.
+func (t *Trial) awaitsValues(c target, p string) bool {
+	if !slices.Contains(c.Guessed, p) || len(c.Values[p]) > 0 {
+		return false
+	}
+	content, _ := fs.ReadFile(t.current.FS, path.Join(p, "values.yaml")) // a chart may have none
+	values, _ := helm.ParseValues("values.yaml", content)
+	return nested.Any(values, func(value any) bool { return value == nil || value == "" })
 }
 
 // checkApart lints a target that does not render as a whole. It leaves out the paths that do not render alone, so that

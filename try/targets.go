@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests/kinds/tools"
+
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -237,6 +239,7 @@ func (t *Trial) unreadFaults(c target) (faults []manifests.Problem) {
 			Rule:   manifests.NotChecked,
 			Origin: manifests.Origin{File: u.File},
 			Fix:    "Write its manifests to a directory, and check that: refloat try --rendered DIR.",
+			Err:    t.confinement(u.Tool, files[u.Name()]),
 		}
 		f.Message = fmt.Sprintf("Refloat does not run %s, so it has not checked %s", u.Name(), some(files[u.Name()]))
 		if u.Tool != nil && u.Tool.Command != "" {
@@ -245,6 +248,20 @@ func (t *Trial) unreadFaults(c target) (faults []manifests.Problem) {
 		faults = append(faults, f)
 	}
 	return faults
+}
+
+// confinement returns a *manifests.Confined with the namespaces that the files of a tool deploy to; nil if those are unknown.
+func (t *Trial) confinement(tool *tools.Tool, files []string) error {
+	only := &manifests.Confined{}
+	for _, name := range files {
+		content, err := fs.ReadFile(t.current.FS, name)
+		namespaces := tool.Namespaces(content)
+		if err != nil || namespaces == nil {
+			return nil
+		}
+		only.Namespaces = append(only.Namespaces, namespaces...)
+	}
+	return only
 }
 
 // ignoredFiles returns a finding for each file of another tool that .refloat.yaml ignores, so that the result counts it.

@@ -103,6 +103,7 @@ spec:
   destination: {server: "https://kubernetes.default.svc", namespace: default}
 `,
 		"apps/secret.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: login}\ndata:\n  password: " + encrypted + "\nsops:\n  mac: " + encrypted + "\n",
+		"apps/dns.yaml":    "{apiVersion: v1, kind: Service, metadata: {name: dns}, spec: {clusterIP: 10.43.0.10, ports: [{port: 53}]}}",
 		"apps/role.yaml":   "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: sync, namespace: argocd}\n",
 		"apps/web.yaml": `apiVersion: v1
 kind: PersistentVolumeClaim
@@ -122,7 +123,7 @@ spec: {containers: [{name: main, image: "web:1", envFrom: [{secretRef: {name: lo
 	out, _ := cmd.CombinedOutput()
 	for _, want := range []string{
 		"Would come up: yes, but encrypted values were not checked without their key\n", "StorageClass.storage.k8s.io local-path, which comes with K3s",
-		"6 objects verified", "1 claim used the default StorageClass of the sandbox; encrypted values were placeholders",
+		"7 objects verified", "1 claim used the default StorageClass of the sandbox; encrypted values were placeholders",
 	} {
 		if !bytes.Contains(out, []byte(want)) || cmd.ProcessState.ExitCode() != 3 {
 			t.Fatalf("%s, want %q in:\n%s", cmd.ProcessState, want, out)

@@ -10,6 +10,11 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
+
+	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds/generated"
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
@@ -43,18 +48,21 @@ type driver struct {
 	charts *Charts
 	// opened has the values that were decrypted so far.
 	opened *redact.Texts
+	// unknown is flux.Expander.Unknown.
+	unknown map[manifests.ID]manifests.Origin
 }
 
 func newDriver(snap *git.Snapshot, o Options, charts *Charts) *driver {
 	inner := o.Options
 	inner.Decrypt, inner.DefaultNamespace, inner.PathNamespaces = nil, "", nil
+	inner.SkipRemote = o.Mode.keyless()
 	d := &driver{
 		problems: &problems{lint: o.Mode == Lint}, options: o, state: newState(),
 		turns: make([]manifests.ID, 1), attempt: attempts{}, times: map[manifests.ID]int{}, stages: map[manifests.ID]stage{}, charts: charts,
-		argo: newArgoTool(snap, o, inner, charts),
+		argo: newArgoTool(snap, o, inner, charts), unknown: map[manifests.ID]manifests.Origin{},
 	}
 	d.tools = toolset{fluxTool{Expander: &flux.Expander{
-		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(),
+		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(), Unknown: d.unknown,
 		Charts: o.charts, Sources: o.sources, Decryption: o.Decryption, KubeVersion: o.KubeVersion,
 	}, read: map[manifests.ID]*reads{}}, d.argo, operatorTool{render: inner, read: map[manifests.ID]*reads{}, closed: o.Mode == Lint}}
 	return d
@@ -95,12 +103,32 @@ func (d *driver) expandAll(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if !progress && d.settled {
+		if !progress && d.settled && !d.giveUpOnVariables() {
 			return nil
 		}
 		d.settled = !progress
 	}
 }
+
+// giveUpOnVariables lets a lint continue with placeholders for the variables that nothing creates, so that they do not
+// hide all units. It reports whether there are new ones.
+func (d *driver) giveUpOnVariables() bool {
+	before := len(d.unknown)
+	made := sync.OnceValue(func() *generated.Index { return generated.Of(d.state.all(), nil) })
+	for _, id := range d.attempt.ids() {
+		a := d.attempt[id]
+		if !d.lint || id.GroupKind() != index.FluxKustomization || a.waiting == nil || a.waiting.Needs.Name == "" {
+			continue
+		}
+		if _, later := made().Maker(a.waiting.Needs); !later {
+			d.unknown[a.waiting.Needs] = cmp.Or(d.unknown[a.waiting.Needs], a.origin)
+		}
+	}
+	return len(d.unknown) > before
+}
+
+// errPlaceholder is why a definition is skipped that fails with the placeholder of a variable.
+var errPlaceholder = errors.New("needs the values of variables that are unknown here")
 
 // round tries all new and changed definitions. If waitForOptional is false, it stops after the first
 // definition that was expanded.
@@ -186,6 +214,8 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 		a.skipped = &skippedError{Err: err, OnPurpose: a.skipped.OnPurpose, Cause: a.skipped.Cause} // adds the location
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false, err
+	case envsubst.HasPlaceholder(def.object.Object), len(d.unknown) > 0 && helm.Temporary(err): // as for an address in its source
+		a.skipped = &skippedError{Err: fmt.Errorf("%s: %s %w", a.origin, unitName(id), errPlaceholder)}
 	default:
 		if helm.Temporary(err) {
 			return false, withMirrors(err)

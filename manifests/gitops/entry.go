@@ -37,14 +37,6 @@ func (d *driver) renderReadable(
 	if err != nil || len(all.Objects) == 0 {
 		return nil, failure
 	}
-	if d.options.Mode == Lint {
-		return all, d.tolerated(all.Unread)
-	}
-	for _, unread := range all.Unread {
-		if at, ok := errors.AsType[*manifests.Problem](unread); ok {
-			all.Warnings = append(all.Warnings, manifests.Problemf(manifests.NotChecked, at.Origin, "%s", at.Message))
-		}
-	}
 	return all, nil
 }
 

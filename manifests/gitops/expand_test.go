@@ -197,10 +197,11 @@ func TestTheSameObjectTwice(t *testing.T) {
 }
 
 func TestLimitsAndCycles(t *testing.T) {
-	refused(t, files{"s/a.yaml": kustomization("a", "a"), "a/b.yaml": kustomization("b", "b"), "b/a.yaml": kustomization("a", "a")},
-		Options{}, "s", "definitions render each other in a cycle", "Kustomization flux-system/b -> Kustomization flux-system/a -> Kustomization flux-system/b")
+	r := expanded(t, files{"s/a.yaml": kustomization("a", "a"), "a/b.yaml": kustomization("b", "b"),
+		"b/a.yaml": kustomization("a", "a") + "---\n" + cm("x")}, Options{}, "s")
+	same(t, "objects of definitions that render each other", listing(r), "ConfigMap x/x < Kustomization flux-system/b")
 
-	r := expanded(t, files{"s/self.yaml": kustomization("self", "s") + "---\n" + cm("x")}, Options{}, "s")
+	r = expanded(t, files{"s/self.yaml": kustomization("self", "s") + "---\n" + cm("x")}, Options{}, "s")
 	same(t, "objects", listing(r), "ConfigMap x/x < Kustomization flux-system/self")
 
 	deep := files{"s/k.yaml": kustomization("k0", "d0")}

@@ -69,6 +69,7 @@ func (t fluxTool) begin(s *state) {
 		return // keep what was found: the unit that installs Flux may be about to be rendered again
 	}
 	t.Behavior = flux.Behavior{
+		Installed:            k.settings != "",
 		OldPatches:           !k.version.Has(releases.FluxOnlyPatches),
 		LenientVariables:     !k.gate("StrictPostBuildSubstitutions", k.version.Has(releases.FluxStrictVariables)),
 		ReplaceImages:        !k.version.Has(releases.FluxMergesImages),

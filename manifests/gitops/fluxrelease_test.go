@@ -42,7 +42,7 @@ func TestTheInstalledKustomizeControllerIsFollowed(t *testing.T) {
 		same(t, "follows", r.Follows, "Flux "+c.follows+" with Helm 4")
 		rendersText(t, r, "image:"+c.image)
 	}
-	refused(t, repo.with(files{"flux/flux.yaml": cm("none")}), Options{}, "s", "UNSET", "Flux will fail")
+	refused(t, repo.with(files{"flux/flux.yaml": cm("none")}), Options{}, "s", "UNSET", "the manifests do not tell its version")
 }
 
 func TestTheInstalledHelmControllerIsFollowed(t *testing.T) {

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
+
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -20,6 +22,7 @@ import (
 
 // result combines the objects of all units.
 func (d *driver) result(ctx context.Context, rendered *render.Result, pins []source.Pin, cluster clusterKinds) (*Result, error) {
+	d.placeLate(rendered.Objects)
 	cluster.lift(rendered, d.attempt)
 	skipped, err := d.outcome(cluster)
 	if err = cmp.Or(err, d.handedOver(rendered)); err != nil {
@@ -79,8 +82,24 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 	return r, nil
 }
 
+// placeLate gives the objects of the state paths their default namespace if only a unit has told that their kind has one.
+func (d *driver) placeLate(objects []manifests.Object) {
+	named := map[string]string{}
+	for p, namespace := range d.options.PathNamespaces {
+		named[cleaned(p)] = namespace
+	}
+	for _, o := range objects {
+		if o.GetNamespace() == "" && d.state.scopes[o.GroupKind()] {
+			o.SetNamespace(cmp.Or(named[o.Origin.Unit], d.options.DefaultNamespace))
+		}
+	}
+}
+
 // valid returns an error for invalid rules, and for objects that an API server would refuse.
 func (d *driver) valid(objects []manifests.Object) error {
+	if len(d.unknown) > 0 { // a placeholder can stand for a number
+		objects = slices.DeleteFunc(slices.Clone(objects), func(o manifests.Object) bool { return envsubst.HasPlaceholder(o.Object) })
+	}
 	faults := append(invalidRules(objects), validate.Schemas(manifests.Optional(objects, d.options.Optional), d.options.KubeVersion)...)
 	if !d.options.Unapplied {
 		return d.tolerated(faults)
@@ -99,6 +118,13 @@ func (d *driver) collectWarnings() {
 		}
 	}
 	d.warn(d.argo.warnings()...)
+	for id, at := range d.unknown {
+		if _, rendered := d.state.Get(id); !rendered {
+			p := manifests.Problemf(manifests.NotChecked, at, "placeholders stand for the variables of %s", id)
+			p.Err, p.Fix = &manifests.Confined{}, "Pass it with --bootstrap-file."
+			d.warnings = append(d.warnings, p)
+		}
+	}
 	if d.options.Mode != Lint { // lint has a rule for them
 		d.warn(d.state.unread()...)
 	}
@@ -221,7 +247,11 @@ func (d *driver) final(a *attempt) bool {
 	if d.options.Mode != Lint || d.options.Offline || a.waiting != nil {
 		return false
 	}
-	return a.skipped == nil || !errors.As(a.skipped, new(*manifests.UnfetchedError)) && !errors.Is(a.skipped, manifests.Interrupted)
+	if a.skipped == nil {
+		return true
+	}
+	onlyHere := errors.Is(a.skipped, manifests.Interrupted) || errors.Is(a.skipped, errPlaceholder)
+	return !onlyHere && !errors.As(a.skipped, new(*manifests.UnfetchedError))
 }
 
 // located returns the fault of a definition. In mode Lint, it adds file and line.

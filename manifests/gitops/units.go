@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/index"
 )
 
@@ -30,9 +29,6 @@ type planner struct {
 
 // units returns the units of the result, each after those that it waits for.
 func (n *planner) units(paths []manifests.Unit, static []manifests.Object, argo *argoTool) ([]*planned, error) {
-	if err := n.cycle(); err != nil {
-		return nil, err
-	}
 	n.byName = map[string]*planned{}
 	for _, u := range paths {
 		n.all = append(n.all, &planned{Unit: u})
@@ -65,31 +61,6 @@ func (n *planner) units(paths []manifests.Unit, static []manifests.Object, argo 
 	}
 	n.widen()
 	return sorted(n.all, n.byName)
-}
-
-// cycle returns an error if definitions only render each other.
-func (n *planner) cycle() error {
-	for _, start := range n.attempt.ids() {
-		var names []string
-		seen := map[manifests.ID]bool{}
-		for id := start; ; {
-			names = append(names, unitName(id))
-			parent := n.turns[n.state.objects[id].turn]
-			if parent == (manifests.ID{}) || parent == id || parent.GroupKind() == index.FluxInstance {
-				break // a state path, or a unit that manages itself, such as the synced path of a FluxInstance
-			}
-			if parent.Kind == argocd.KindApplicationSet && n.turns[n.state.objects[parent].turn] == id {
-				break // an Application that manages the ApplicationSet that generates it
-			}
-			if seen[id] = true; seen[parent] {
-				slices.Reverse(names)
-				return fmt.Errorf("%s: definitions render each other in a cycle: %s; use paths that do not contain each other",
-					n.state.objects[start].object.Origin, chain(append(names, names[0])))
-			}
-			id = parent
-		}
-	}
-	return nil
 }
 
 // resolve checks that the units in dependencies exist.

@@ -2,6 +2,7 @@ package index
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -38,6 +39,24 @@ func (it *Item) Accounts() map[manifests.ID]bool {
 func (it *Item) WriteRules() []map[string]any {
 	onlyReads := func(rule map[string]any) bool { return !lists(rule, "verbs", "update", "patch") }
 	return slices.DeleteFunc(nested.Maps(it.Raw, "rules"), onlyReads)
+}
+
+// Creators returns the ServiceAccounts that may create an object. Rules for all resources do not count, because tools such as
+// Argo CD have them without creating anything of their own.
+func (x *Index) Creators(id manifests.ID) map[manifests.ID]bool {
+	creates := func(rule map[string]any) bool {
+		named := slices.Contains(nested.Strings(rule, "resources"), x.Resource(id.GroupKind()))
+		return named && lists(rule, "apiGroups", id.Group) && lists(rule, "verbs", "create")
+	}
+	accounts := map[manifests.ID]bool{}
+	for _, binding := range x.OfKind(RoleBinding, ClusterRoleBinding) {
+		role := x.Get(binding.Role())
+		applies := binding.Is(ClusterRoleBinding) || binding.ID.Namespace == id.Namespace
+		if applies && role != nil && slices.ContainsFunc(nested.Maps(role.Raw, "rules"), creates) {
+			maps.Copy(accounts, binding.Accounts())
+		}
+	}
+	return accounts
 }
 
 // Operators returns the workloads that may write the status of each custom kind. Rules for all API

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -48,6 +49,8 @@ type charts struct {
 	// overlay passes its own namespace.
 	turns  map[string][][]byte
 	visits int
+	// skipped is true if the Inflater has skipped a chart.
+	skipped bool
 }
 
 func newCharts(r *renderer, faults *faultList) *charts {
@@ -136,6 +139,7 @@ func (h *charts) inflateOne(ctx context.Context, c chartEntry) (text []byte) {
 		return nil
 	}
 	h.r.warnings.add(warnings...)
+	h.skipped = h.skipped || slices.ContainsFunc(warnings, manifests.Problem.Unchecked)
 	for _, o := range objects {
 		if h.r.options.Kustomize != OlderKustomize { // kustomize keeps the namespace of marked objects, and removes the mark
 			err = unstructured.SetNestedField(o.Object, "true", "metadata", "annotations", konfig.HelmGeneratedAnnotation)

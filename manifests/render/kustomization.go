@@ -95,15 +95,6 @@ func (k *kustomization) without(names ...string) {
 	k.root.Content = kept
 }
 
-// dropRemotes removes the remote bases of a kustomization, if the renderer is to read only local ones.
-func (k *kustomization) dropRemotes() {
-	for _, name := range []string{"resources", "bases", "components"} {
-		if list := field(k.root, name); list != nil && k.r.onlyLocal {
-			list.Content, k.changed = slices.DeleteFunc(list.Content, func(n *yaml.Node) bool { return isRemote(n.Value) }), true
-		}
-	}
-}
-
 // onlyResources rejects configurations that are built with patches, because the files that
 // kustomize would then load are not known in advance.
 func (k *kustomization) onlyResources() {

@@ -26,22 +26,32 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 	if err != nil {
 		return nil, fmt.Errorf("path %q: %w", unit, err)
 	}
-	pre, err := r.survey(ctx, unit, dir)
-	if r.options.SkipRemote && errors.Is(err, ErrRemote) {
-		r.unread = append(r.unread, err)
-		if r.onlyLocal {
-			return nil, nil
-		}
-		r.onlyLocal = true
-		defer func(known int) { r.onlyLocal, r.unread = false, r.unread[:known] }(len(r.unread))
-		objects, err := r.kustomize(ctx, unit, dir)
-		if err != nil { // as when a patch is for a remote object
-			return nil, ctx.Err()
-		}
-		return objects, nil
+	r.suspectedFaults.faults = nil // they are about another build
+	objects, lacksChart, err := r.attempt(ctx, unit, dir)
+	lacksRemote := r.options.SkipRemote && errors.Is(err, ErrRemote)
+	if err == nil || !lacksRemote && !lacksChart {
+		return objects, r.suspectedFaults.explain(err)
 	}
-	if err != nil {
+	if lacksRemote {
+		r.warnings.add(unread(relocated(r.files, err))...)
+	}
+	defer func() { r.reduced = whole }()
+	for _, r.reduced = range []reduction{withoutRemotes, withoutDependents} {
+		if objects, _, failed := r.attempt(ctx, unit, dir); failed == nil && len(objects) > 0 {
+			return objects, nil
+		}
+	}
+	if r.changes != nil { // a definition without objects would count as empty
 		return nil, err
+	}
+	return nil, ctx.Err()
+}
+
+// attempt surveys and builds a kustomization. It also reports whether a chart of it was skipped.
+func (r *renderer) attempt(ctx context.Context, unit, dir string) (_ []manifests.Object, lacksChart bool, _ error) {
+	pre, err := r.survey(ctx, unit, dir)
+	if err != nil {
+		return nil, false, err
 	}
 	objects, err := r.built(ctx, pre, dir)
 	if err != nil && len(pre.resources.abridged) > 0 && ctx.Err() == nil {
@@ -51,7 +61,7 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 	for _, o := range objects {
 		r.builtBy[o.Unstructured] = pre.root
 	}
-	return objects, r.suspectedFaults.explain(err)
+	return objects, pre.charts.skipped, err
 }
 
 // built builds a surveyed kustomization and converts its resources.

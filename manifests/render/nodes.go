@@ -39,7 +39,7 @@ func (r *renderer) parse(file string, d document) (*yaml.Node, error) {
 	if r.lastKeyWins {
 		c.twice = func(fault error) { r.warnings.addf("%v; the last one is used", fault) }
 	}
-	if r.flux != nil {
+	if r.flux != nil || r.forKustomize { // kustomize merges some keys, such as annotations
 		c.twice = r.suspectedFaults.add
 	}
 	if _, err := c.check(root, 1); err != nil {

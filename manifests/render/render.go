@@ -39,8 +39,8 @@ type Options struct {
 	AllowRemoteBases bool
 	// Offline rejects these URLs even with AllowRemoteBases.
 	Offline bool
-	// SkipRemote builds a kustomization that fails with ErrRemote without its remote bases, or else skips it. Its
-	// error is in Result.Unread.
+	// SkipRemote builds a kustomization that fails with ErrRemote without its remote bases, or else skips it.
+	// Each such base is a warning with the rule manifests.NotChecked.
 	SkipRemote bool
 	// Clone fetches other repositories whose directories kustomizations name; nil rejects them. It
 	// is used only with AllowRemoteBases.
@@ -93,8 +93,6 @@ type Result struct {
 	Digest string
 	// Warnings are messages for users, in a fixed order.
 	Warnings []manifests.Problem
-	// Unread are the errors of the kustomizations that Options.SkipRemote skipped.
-	Unread []error
 }
 
 // Render renders paths of a snapshot. A path is a directory or a single file, relative to the root
@@ -117,7 +115,7 @@ func Render(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 		if err != nil {
 			return nil, err
 		}
-		if len(objects) == 0 && !r.skippedChart() && len(r.unread) == 0 {
+		if len(objects) == 0 && !r.skipped() {
 			return nil, r.empty(unit)
 		}
 		named[unit] = o.PathNamespaces[p]
@@ -129,8 +127,8 @@ func Render(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	return r.result(all)
 }
 
-// skippedChart reports whether the Inflater skipped a chart, which may be all that a path has.
-func (r *renderer) skippedChart() bool {
+// skipped reports whether a chart or a remote base was skipped, which may be all that a path has.
+func (r *renderer) skipped() bool {
 	return slices.ContainsFunc(r.warnings.sorted(), manifests.Problem.Unchecked)
 }
 
@@ -147,7 +145,7 @@ func (r *renderer) result(all []manifests.Object) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Result{Objects: all, Digest: digest, Warnings: r.warnings.sorted(), Unread: r.unread}, nil
+	return &Result{Objects: all, Digest: digest, Warnings: r.warnings.sorted()}, nil
 }
 
 func newRenderer(files fs.FS, where string, o Options) *renderer {
@@ -164,9 +162,9 @@ type renderer struct {
 	options  Options
 	budget   budget
 	warnings warnings
-	unread   []error
-	// onlyLocal is true while a kustomization is built without its remote bases.
-	onlyLocal bool
+	reduced  reduction
+	// forKustomize is true while files are read whose content kustomize will judge.
+	forKustomize bool
 	// lastKeyWins accepts duplicate keys with a warning.
 	lastKeyWins bool
 	// changes apply to the kustomization of the rendered directory; nil for none.

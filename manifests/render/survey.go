@@ -63,6 +63,8 @@ func (r *renderer) survey(ctx context.Context, unit, dir string) (*survey, error
 	if err := joined(s.faults); err != nil {
 		return nil, err
 	}
+	r.forKustomize = true
+	defer func() { r.forKustomize = false }()
 	if err := s.resources.outlines(ctx); err != nil {
 		return nil, err
 	}
@@ -112,10 +114,10 @@ func (s *survey) directory(ctx context.Context, dir string, from place, forConfi
 	if !ok {
 		return
 	}
-	k.dropRemotes()
 	if dir == s.dir && s.r.changes != nil {
 		k.change(dir)
 	}
+	k.reduce(dir)
 	if forConfigs {
 		k.onlyResources()
 	}

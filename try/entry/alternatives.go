@@ -37,7 +37,10 @@ func (s *scanner) clusters(entries []*entry, dir string) (clusters []Cluster) {
 		}
 	}
 	for _, name := range names {
-		group := slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool { return cmp.Or(e.label, name) != name })
+		if slices.ContainsFunc(names, func(other string) bool { return strings.HasPrefix(other, name+"/") }) {
+			continue // its entry points belong to each cluster below it
+		}
+		group := slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool { return !Within(name, cmp.Or(e.label, name)) })
 		if slices.ContainsFunc(group, func(e *entry) bool { return e.uses(dir) }) {
 			clusters = append(clusters, s.cluster(name, group))
 		}
@@ -81,10 +84,12 @@ func label(entries []*entry) {
 		}
 	}
 	for _, e := range entries {
-		if name := own[e]; name != "" {
-			own[e] = strings.TrimSuffix(strings.TrimSuffix(path.Base(name), ".yaml"), ".yml")
+		environment := environmentIn(e)
+		name := strings.TrimSuffix(strings.TrimSuffix(own[e], ".yaml"), ".yml")
+		if _, below, found := strings.Cut(name, "/"+environment+"/"); found && e.root { // the environment has several clusters
+			environment += "/" + below
 		}
-		e.label = cmp.Or(e.label, environmentIn(e), own[e])
+		e.label = cmp.Or(e.label, environment, name[strings.LastIndex(name, "/")+1:])
 	}
 }
 

@@ -3,12 +3,15 @@
 package entry
 
 import (
+	"bytes"
 	"io/fs"
 	"maps"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/manifests/render"
 
 	"github.com/refloat-dev/refloat/manifests/kinds/tools"
 )
@@ -66,6 +69,9 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 	s.skipCredentials()
 	s.leaveToTools()
 	g := newGraph(s.parts)
+	if len(s.fluxClusters(g)) == 0 && rooted(g.entries()) == nil {
+		g = s.withUnlistedRoots(g)
+	}
 	survey := &Survey{Aliases: s.aliases(remotes), scanner: s, graph: g}
 	elsewhere := func(e *entry) bool { return !e.uses(dir) }
 	synced, roots := s.fluxClusters(g), rooted(g.entries())
@@ -88,6 +94,37 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 		survey.Clusters = survey.Alone(dir)
 	}
 	return survey
+}
+
+// withUnlistedRoots returns a graph in which the definitions beside and below a kustomization can be entry points, if the
+// kustomization does not mention them and they lead to a part of the repository. Such a root is applied by hand.
+func (s *scanner) withUnlistedRoots(g graph) graph {
+	var unlisted []*part
+	for _, p := range s.parts {
+		if p.form == plainFile && p.inner && p.defines && !g.included[p] && !s.mentioned(p.path) {
+			p.inner, unlisted = false, append(unlisted, p)
+		}
+	}
+	if len(unlisted) == 0 {
+		return g
+	}
+	if wider := newGraph(s.parts); rooted(wider.entries()) != nil {
+		return wider
+	}
+	for _, p := range unlisted {
+		p.inner = true
+	}
+	return g
+}
+
+// mentioned reports whether a kustomization above a file has its name, as that of a patch or in a comment.
+func (s *scanner) mentioned(file string) bool {
+	return slices.ContainsFunc(s.parts, func(p *part) bool {
+		if p.form != kustomization || !Within(file, p.path) {
+			return false
+		}
+		return bytes.Contains(s.read(render.KustomizationIn(s.files, p.path)), []byte(strings.TrimPrefix(file, p.path+"/")))
+	})
 }
 
 // Alone returns the clusters that the manifests in a directory form without the rest of the repository.
@@ -116,6 +153,9 @@ func (v *Survey) Manifests() (paths []string) {
 	return paths
 }
 
+// Aside returns the directories with manifests that were not searched for clusters because of their names, such as docs.
+func (v *Survey) Aside() []string { return v.scanner.aside }
+
 // Defines returns the files that have an object with this kind and name, in any namespace.
 func (v *Survey) Defines(kind, name string) (files []string) {
 	for _, p := range v.scanner.parts {
@@ -127,8 +167,11 @@ func (v *Survey) Defines(kind, name string) (files []string) {
 	return files
 }
 
-// Behind returns the files, kustomizations and charts that the definitions in a file lead to.
+// Behind returns the files, kustomizations and charts that a kustomization, or the definitions in a file, lead to.
 func (v *Survey) Behind(file string) (paths []string) {
+	if slices.Contains(render.KustomizationNames, path.Base(file)) && v.graph.byPath[file] == nil {
+		file = path.Dir(file)
+	}
 	for p := range v.graph.from(v.graph.byPath[file]...).reaches {
 		if p.path != file {
 			paths = append(paths, p.path)
@@ -208,7 +251,9 @@ func (s *scanner) fluxClusters(g graph) []string {
 	found := map[string]bool{}
 	for _, dir := range s.synced {
 		if _, err := fs.Stat(s.files, dir); err == nil {
-			found[dir] = true
+			for _, cluster := range g.sharing(dir) {
+				found[cluster] = true
+			}
 		}
 	}
 	var parts []*part

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -120,6 +122,25 @@ func (g graph) syncsItself(p *part) bool {
 		}
 	}
 	return false
+}
+
+// sharing returns the clusters that use the files of flux bootstrap in a directory. That is the directory itself, unless those
+// files do not name it, and kustomizations outside of it include them. These then add their own path with a patch.
+func (g graph) sharing(dir string) (clusters []string) {
+	isSync := func(p *part) bool { return path.Base(p.path) == "gotk-sync.yaml" && path.Dir(path.Dir(p.path)) == dir }
+	at := slices.IndexFunc(g.parts, isSync)
+	if at < 0 || slices.Contains(g.parts[at].syncs, dir) {
+		return []string{dir}
+	}
+	for _, p := range g.parts {
+		if p.form == kustomization && !g.included[p] && !Within(p.path, dir) && closure(g.includes, p)[g.parts[at]] {
+			clusters = append(clusters, strings.TrimSuffix(p.path, "/"+flux.Bootstrap))
+		}
+	}
+	if len(clusters) == 0 {
+		return []string{dir}
+	}
+	return clusters
 }
 
 // entries returns the parts that no other part leads to. Of a cycle, it returns the most likely start.

@@ -62,6 +62,8 @@ type scanner struct {
 	parts []*part
 	// synced are the directories of flux bootstrap.
 	synced []string
+	// aside are the directories with manifests that were left out for their names.
+	aside []string
 	// foreign are paths with content that does not belong on the cluster.
 	foreign []string
 	// clusterDirs are the directories with Cluster API manifests.
@@ -72,8 +74,9 @@ type scanner struct {
 }
 
 var (
-	notDeployed = regexp.MustCompile(`(?i)^_?(archived?|cue\.mod|deprecated|disabled|docs?|e2e|examples?|` +
-		`hack|node_modules|old|samples|starters|testdata|tests|vendor)$`)
+	// dependencies are never read. The directories of notDeployed count only if they have a cluster.
+	dependencies = regexp.MustCompile(`^(cue\.mod|node_modules|vendor)$`)
+	notDeployed  = regexp.MustCompile(`(?i)^_?(archived?|deprecated|disabled|docs?|e2e|examples?|hack|old|samples|starters|testdata|tests)$`)
 	// foreignGroups are those of tools, and of a management cluster.
 	foreignGroups = regexp.MustCompile(`^((scaffolder\.)?backstage\.io|kops\.k8s\.io|refloat\.dev|tanka\.dev|kpt\.dev|` +
 		`kustomize\.config\.k8s\.io|` + clusterGroups + `)/`)
@@ -107,7 +110,7 @@ func (s *scanner) scan(dir string, inner bool) {
 func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
 	hidden := strings.HasPrefix(e.Name(), ".")
 	switch {
-	case e.IsDir() && !Within(s.from, name) && (hidden || notDeployed.MatchString(e.Name()) || s.ofRole(name)):
+	case e.IsDir() && !Within(s.from, name) && (hidden || s.setAside(name, inner)):
 		if !hidden { // the rendering of a plain directory skips hidden ones too
 			s.foreign = append(s.foreign, name)
 		}
@@ -125,6 +128,28 @@ func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
 		!slices.Contains(render.KustomizationNames, e.Name()) {
 		s.file(name, content(), inner)
 	}
+}
+
+// setAside reports whether a directory is left out for its name. That is never so if a definition in it deploys itself.
+func (s *scanner) setAside(dir string, inner bool) bool {
+	if dependencies.MatchString(path.Base(dir)) || s.ofRole(dir) {
+		return true
+	}
+	if !notDeployed.MatchString(path.Base(dir)) {
+		return false
+	}
+	probe := &scanner{files: s.files, from: s.from}
+	probe.scan(dir, inner)
+	for _, p := range probe.parts {
+		holds := func(target string) bool { return Within(target, dir) && Within(p.path, target) }
+		if slices.ContainsFunc(p.deploys, holds) || p.defines && path.Base(path.Dir(dir)) == "clusters" {
+			return false
+		}
+	}
+	if len(probe.parts) > 0 && !inner {
+		s.aside = append(s.aside, dir)
+	}
+	return true
 }
 
 // ofRole reports whether a directory has the templates or files of an Ansible role.

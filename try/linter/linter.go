@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/refloat-dev/refloat/manifests/kinds/retired"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/imagemirror"
@@ -87,6 +89,9 @@ func (l Linter) Check(ctx context.Context, snapshot *git.Snapshot, paths []strin
 	}
 	out.Objects = in.Objects
 	if out.Expanded != nil {
+		for _, pin := range out.Expanded.Pins {
+			in.Sources.Served[retired.Normalize(pin.URL)] = !options.Offline
+		}
 		subprocess.StopIdle() // the helper needs their memory
 		objects := manifests.Optional(in.Objects, options.Optional)
 		in.Stripped = out.Expanded.Stripped
@@ -106,6 +111,7 @@ func (l Linter) sources(options gitops.Options) lint.Sources {
 		objects = l.Cluster.Sources()
 	}
 	out := engine.LintSources(l.Plan.DependencyMirrors, objects)
+	out.Served = map[string]bool{}
 	for _, m := range options.Sources.Mirrors {
 		out.Mirrors = append(out.Mirrors, m.From)
 	}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
+
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
@@ -91,6 +93,10 @@ func (f finding) about(items []*item) Finding {
 		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].ID, Origin: items[0].Origin,
 		Subject: f.subject, Fix: cmp.Or(f.fix, r.Fix), Missing: f.missing,
 	}}
+	if envsubst.HasPlaceholder(f.subject) || f.rule == manifests.InvalidObject && envsubst.HasPlaceholder(items[0].Raw) {
+		out.Severity = out.Severity.Lowered()
+		f.message += "; the cause may be a variable, whose value is unknown here"
+	}
 	if len(f.by) > 0 {
 		from := "one of the charts or sources that were not rendered"
 		if len(f.by) == 1 {

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
+
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -66,7 +68,8 @@ func ownSources(c *checker) {
 func imageNames(c *checker) {
 	for _, u := range c.imageUses {
 		it, err := c.Get(u.Object), images.CheckName(u.Image)
-		if it == nil || err == nil || u.Replaced != "" || strings.HasPrefix(u.Image, render.Ciphertext) {
+		unknown := strings.HasPrefix(u.Image, render.Ciphertext) || envsubst.HasPlaceholder(u.Image)
+		if it == nil || err == nil || u.Replaced != "" || unknown {
 			continue
 		}
 		// A finding would take {} for the names of its objects.

@@ -155,7 +155,8 @@ func missingNamespaces(c *checker) {
 	made := madeNamespaces(c)
 	for _, it := range c.Items {
 		ns := it.ID.Namespace
-		if ns != "" && !builtin.Namespace(ns) && !made[ns] && !c.givenNamespace(ns) && c.uninstalled(it.ID.GroupKind()) == nil {
+		exists := ns == "" || builtin.Namespace(ns) || made[ns] || c.givenNamespace(ns)
+		if !exists && !mayBeHome(c, it) {
 			all.add(it, finding{rule: "missing-namespace", subject: ns, missing: manifests.ID{Kind: "Namespace", Name: ns}, by: c.createdBy(ns),
 				message: fmt.Sprintf("Namespace %s of {} is missing", ns)})
 		}

@@ -42,6 +42,7 @@ func Pitfalls(warnings []manifests.Problem, offline bool) (faults []manifests.Pr
 			continue
 		}
 		switch {
+		case w.Err != nil:
 		case w.Unchecked() && offline:
 			w.Err = errors.Join(errChartSkipped, manifests.Offline)
 		case w.Unchecked():

@@ -42,7 +42,8 @@ var sourceRules = []Rule{
 type Sources struct {
 	// Mirrors are the addresses that mirrors replace. oci://* stands for all registries.
 	Mirrors []string
-	// Served has the names of the images that a registry was seen to serve. The table only warns of them.
+	// Served has the names of the images, and the addresses of the repositories, that were seen to be served. The table only warns
+	// of such an image, and is silent about such an address.
 	Served map[string]bool
 	// Cluster has the Cluster API objects, which Refloat does not apply to the new cluster.
 	Cluster []manifests.Object
@@ -118,7 +119,7 @@ func retiredAddresses(c *checker, it *item) {
 	}
 	check := func(field, address, chart string) {
 		row, found := retired.Builtin().URL(address, chart)
-		if found && !mirroredAddress(c, address) {
+		if found && !mirroredAddress(c, address) && !c.in.Sources.Served[retired.Normalize(address)] {
 			// The address can contain credentials, so only the row names it.
 			reportRetired(c, it, row, field, "the address in "+field, caveat)
 		}

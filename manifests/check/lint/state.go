@@ -34,6 +34,8 @@ type state struct {
 	produced         *products
 	// opaque objects contain other objects that were not rendered.
 	opaque []*item
+	// confined has those of them that are known to stay in some namespaces.
+	confined map[*item]*manifests.Confined
 	// units has the units by name.
 	units map[string]manifests.Unit
 	// expanded is true for the definitions whose content was rendered.
@@ -47,7 +49,7 @@ func newState(in Input) *state {
 	s := &state{
 		Index: index.New(),
 		known: in.KnownKinds, inNamespace: map[string][]*workload{}, bootstrapSecrets: map[manifests.ID]bool{},
-		units: map[string]manifests.Unit{}, expanded: map[manifests.ID]bool{},
+		units: map[string]manifests.Unit{}, expanded: map[manifests.ID]bool{}, confined: map[*item]*manifests.Confined{},
 	}
 	var sorted []*item
 	for _, o := range in.Objects {
@@ -110,7 +112,9 @@ func (s *state) findOpaque(faults []manifests.Problem) {
 			if errors.Is(f.Err, errChartSkipped) {
 				id.Kind = "Chart"
 			}
-			s.opaque = append(s.opaque, &item{ID: id})
+			part := &item{ID: id}
+			s.opaque = append(s.opaque, part)
+			s.confined[part], _ = errors.AsType[*manifests.Confined](f.Err)
 		}
 	}
 }
@@ -136,8 +140,18 @@ func (s *state) allIn(namespace string, gk schema.GroupKind) []*item {
 func (s *state) brings(namespace string, but ...*item) []*item {
 	return where(s.opaque, func(it *item) bool {
 		targets := targetsOf(it)
-		return !slices.Contains(but, it) && (namespace == "" || len(targets) == 0 || slices.Contains(targets, namespace))
+		inTargets := namespace == "" || len(targets) == 0 || slices.Contains(targets, namespace)
+		return inTargets && s.reaches(it, namespace) && !slices.Contains(but, it)
 	})
+}
+
+// reaches reports whether a part that was not checked can have objects in a namespace, or cluster-scoped ones if that is empty.
+func (s *state) reaches(part *item, namespace string) bool {
+	only := s.confined[part]
+	if only == nil {
+		return true
+	}
+	return slices.Contains(only.Namespaces, namespace) || namespace == "" && len(only.Namespaces) > 0
 }
 
 // likeliest returns only the candidates with this name, if there are any.
@@ -184,13 +198,13 @@ func (s *state) definedBy(group string) []*item {
 	project = project[strings.LastIndex(project, ".")+1:]
 	// The other projects of Argo share the API group of Argo CD.
 	ofArgo := group == index.Application.Group
-	return likeliest(where(s.opaque, func(it *item) bool { return t == "" || ofArgo || t != tool(it.ID.Group) }), project)
+	return likeliest(where(s.brings(""), func(it *item) bool { return t == "" || ofArgo || t != tool(it.ID.Group) }), project)
 }
 
 // createdBy returns the objects that were not rendered and could create a namespace. It skips
 // objects in that namespace.
 func (s *state) createdBy(namespace string) []*item {
-	return where(s.opaque, func(it *item) bool { return it.ID.Namespace != namespace })
+	return where(s.opaque, func(it *item) bool { return it.ID.Namespace != namespace && s.reaches(it, namespace) })
 }
 
 // itemOf returns the object with a problem. One that a generator makes is not in the index.

@@ -34,6 +34,15 @@ func (s *state) uninstalled(gk schema.GroupKind) *gitopsTool {
 	return nil
 }
 
+// mayBeHome reports whether the namespace of an object may come with its tool, which is installed from outside of the repository.
+func mayBeHome(c *checker, it *item) bool {
+	tool := c.uninstalled(it.ID.GroupKind())
+	if tool == fluxTool && c.Find(index.FluxKustomization, flux.Bootstrap, flux.Bootstrap) != nil {
+		return it.ID.Namespace == flux.Bootstrap
+	}
+	return tool != nil
+}
+
 // absent returns the finding for a missing tool. There is one finding for all its objects.
 func (t *gitopsTool) absent() finding {
 	return finding{

@@ -92,6 +92,9 @@ type Expander struct {
 	// Closed is for callers that check what is written and have no keys. Encrypted objects stay
 	// encrypted, and a placeholder replaces their values in other units.
 	Closed bool
+	// Unknown has the ConfigMaps and Secrets with variables that nothing creates, and a place that names each.
+	// Placeholders stand for their values.
+	Unknown map[manifests.ID]manifests.Origin
 	// KubeVersion is the Kubernetes version of the cluster; "" if it is unknown.
 	KubeVersion string
 	Behavior    Behavior
@@ -104,6 +107,8 @@ type Expander struct {
 // Behavior lists how older releases and feature gates differ from the newest Flux. Package releases
 // describes the changes.
 type Behavior struct {
+	// Installed is true if the manifests install kustomize-controller. Otherwise the newest release is only assumed.
+	Installed bool
 	// These belong to kustomize-controller.
 	OldPatches, LenientVariables, ReplaceImages, NoCommentRules bool
 	// These belong to helm-controller.
@@ -189,6 +194,8 @@ type reader struct {
 	waitForOptional bool
 	closed          bool // same as Expander.Closed
 	warnings        []manifests.Problem
+	// incomplete is true if some variables are in an object of Expander.Unknown.
+	incomplete bool
 	// redact lists the values from Secrets in the values of a chart.
 	redact []string
 }

@@ -36,7 +36,7 @@ func (e *Expander) kustomization(ctx context.Context, r *reader) (*Expansion, er
 	if err != nil {
 		return nil, err
 	}
-	values, err := r.variables(spec.PostBuild)
+	values, err := r.variables(spec.PostBuild, e.Unknown)
 	if err != nil {
 		return nil, err
 	}
@@ -160,7 +160,7 @@ func (r *reader) changes(spec kustomizationSpec, oldPatches bool) (render.Change
 
 // variables returns the variables of spec.postBuild. Those of ConfigMaps and Secrets come first, in
 // order, and inline ones override them.
-func (r *reader) variables(p *postBuild) (envsubst.Values, error) {
+func (r *reader) variables(p *postBuild, unknown map[manifests.ID]manifests.Origin) (envsubst.Values, error) {
 	if p == nil {
 		return nil, nil
 	}
@@ -168,7 +168,9 @@ func (r *reader) variables(p *postBuild) (envsubst.Values, error) {
 	for i, from := range p.SubstituteFrom {
 		field := fmt.Sprintf("spec.postBuild.substituteFrom[%d]", i)
 		data, err := r.data(field, from.Kind, from.Name, from.Optional)
-		if err != nil {
+		if waiting, ok := errors.AsType[*NotYetError](err); ok && unknown[waiting.Needs].File != "" {
+			r.incomplete = true
+		} else if err != nil {
 			return nil, err
 		}
 		for name, value := range data {

@@ -1,6 +1,9 @@
 package flux
 
 import (
+	"errors"
+	"fmt"
+
 	"github.com/Masterminds/semver/v3"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/kubernetes/scheme"
@@ -17,14 +20,7 @@ import (
 // returns false if Flux drops the object.
 func (e *Expander) postBuild(r *reader, spec kustomizationSpec, values envsubst.Values, o manifests.Object) (bool, error) {
 	written := o.ID() // has no values of variables
-	err := envsubst.Object(o.Unstructured, values, envsubst.Options{
-		Always: spec.PostBuild != nil && spec.PostBuild.SubstituteStrategy == "Always", Lenient: r.LenientVariables,
-		Halved: func() {
-			if written.Kind != "CustomResourceDefinition" { // their descriptions mention $$
-				r.pitfallf(manifests.DoubleDollar, o.Origin, "spec.postBuild of %s turns $$ in %s into $", r.unit, written)
-			}
-		},
-	})
+	err := r.substitute(spec.PostBuild, values, o)
 	switch {
 	case err != nil:
 		return false, r.faultf("spec.postBuild", "cannot be applied to %s at %s: it %w", written, o.Origin, err)
@@ -42,6 +38,33 @@ func (e *Expander) postBuild(r *reader, spec kustomizationSpec, values envsubst.
 		r.overwrite(o, written, m.Labels, m.Annotations)
 	}
 	return true, nil
+}
+
+// substitute replaces the variables in an object.
+func (r *reader) substitute(p *postBuild, values envsubst.Values, o manifests.Object) error {
+	written := o.ID()
+	options := envsubst.Options{Always: p != nil && p.SubstituteStrategy == "Always", Lenient: r.LenientVariables, Incomplete: r.incomplete}
+	options.Halved = func() {
+		if written.Kind != "CustomResourceDefinition" { // their descriptions mention $$
+			r.pitfallf(manifests.DoubleDollar, o.Origin, "spec.postBuild of %s turns $$ in %s into $", r.unit, written)
+		}
+	}
+	err := envsubst.Object(o.Unstructured, values, options)
+	switch {
+	case !errors.Is(err, envsubst.ErrUnset):
+		return err
+	case r.Installed:
+		return fmt.Errorf("%w; Flux will fail too", err)
+	}
+	err = fmt.Errorf("%w; Flux refuses that from 2.9 on, and the manifests do not tell its version", err)
+	if !r.closed {
+		return err
+	}
+	doubt := manifests.Problemf(manifests.NotChecked, o.Origin, "%s: %s %v", r.unit, written, err)
+	doubt.Err, doubt.Fix = &manifests.Confined{}, "Set or escape the variable, so that each version of Flux accepts it."
+	r.warnings = append(r.warnings, doubt)
+	options.Incomplete, options.Halved = true, nil
+	return envsubst.Object(o.Unstructured, values, options)
 }
 
 // overwrite is SetMetadata with a warning about its side effect: as in Flux and Helm, a single value

@@ -8,6 +8,8 @@ import (
 	"path"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/nested"
+
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/redact"
@@ -48,6 +50,9 @@ func (e *Expander) sourceWithin(ctx context.Context, r *reader, field string, re
 	case "GitRepository":
 		return e.gitRepository(ctx, r, field, id, above)
 	case "OCIRepository":
+		if e.Closed && e.isOwnArtifact(r, id) {
+			return e.own(r, gitSpec{}, id)
+		}
 		return e.ociRepository(ctx, r, field, id)
 	case "ExternalArtifact":
 		return e.externalArtifact(ctx, r, field, id, above)
@@ -115,6 +120,18 @@ func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
 			o.GetNamespace(), o.GetName(), redact.URL(spec.URL))
 	}
 	return true
+}
+
+// isOwnArtifact reports whether Flux was installed to sync a directory of the snapshot from an OCIRepository. CI then
+// makes the artifact from the same files, and a check of them need not wait for that.
+func (e *Expander) isOwnArtifact(r *reader, id manifests.ID) bool {
+	root, found := r.state.Get(manifests.NewID(index.FluxKustomization, id.Namespace, id.Name))
+	if !found || id.Name != Bootstrap || nested.String(root.Object, "spec", "sourceRef", "kind") != id.Kind {
+		return false
+	}
+	dir := clean(nested.String(root.Object, "spec", "path"))
+	info, err := fs.Stat(e.Snapshot.FS, dir)
+	return dir != "." && err == nil && info.IsDir()
 }
 
 // sameRef reports whether the reference can mean the rendered commit.

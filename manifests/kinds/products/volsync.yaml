@@ -4,11 +4,6 @@ source: volsync.readthedocs.io, and the source of VolSync 0.16.0; backups were n
 controllers:
   - images: ["*/volsync*"]
     handles: [ReplicationSource.volsync.backube]
-    needsAtStart:
-      crd: volumepopulators.populator.storage.k8s.io
-      kind: VolumePopulator
-      field: spec.dataSourceRef.apiGroup
-      value: volsync.backube
 kinds:
   - match: [ReplicationSource.volsync.backube]
     backup:

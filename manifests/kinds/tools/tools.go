@@ -21,6 +21,10 @@ type Tool struct {
 	Files    []string       `json:"files"`
 	Contains *regexp.Regexp `json:"contains"`
 	Lacks    *regexp.Regexp `json:"lacks"`
+	// Namespace finds the namespaces that a file deploys to, in its group. It is optional. With a match of Elsewhere, the
+	// file can also deploy to others.
+	Namespace *regexp.Regexp `json:"namespace"`
+	Elsewhere *regexp.Regexp `json:"elsewhere"`
 	// Owns is the directory, relative to that of the file, whose manifests only the tool can render. It is optional.
 	Owns string `json:"owns"`
 	// Outputs are the usual names of a directory in which users commit what the tool generates.
@@ -53,6 +57,18 @@ func Of(name string, content func() []byte) *Tool {
 		}
 	}
 	return nil
+}
+
+// Namespaces returns those that a file of the tool deploys to; nil if it can be any.
+func (t *Tool) Namespaces(content []byte) []string {
+	if t == nil || t.Namespace == nil || t.Elsewhere.Match(content) {
+		return nil
+	}
+	namespaces := []string{"default"}
+	for _, match := range t.Namespace.FindAllSubmatch(content, -1) {
+		namespaces = append(namespaces, string(match[1]))
+	}
+	return namespaces
 }
 
 func endsWith(name, pattern string) bool {

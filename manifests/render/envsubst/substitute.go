@@ -60,6 +60,8 @@ type Options struct {
 	Always bool
 	// Lenient treats a variable without a value and a default as empty, not as an error.
 	Lenient bool
+	// Incomplete is true if some values are unknown. A variable without a value and a default then gets a placeholder.
+	Incomplete bool
 	// Halved is called if a $$ that does not escape a variable becomes $; it may be nil.
 	Halved func()
 }
@@ -69,7 +71,7 @@ var loneDollars = regexp.MustCompile(`[^$]\$\$[^${(\w]`)
 
 // Object replaces the variables in an object.
 func Object(u *unstructured.Unstructured, values Values, o Options) error {
-	if len(values) == 0 && !o.Always || Disabled(u) || !affected(u.Object) {
+	if len(values) == 0 && !o.Always && !o.Incomplete || Disabled(u) || !affected(u.Object) {
 		return nil
 	}
 	text, err := yaml.Marshal(u.Object)
@@ -78,6 +80,9 @@ func Object(u *unstructured.Unstructured, values Values, o Options) error {
 	}
 	if o.Halved != nil && bytes.Contains(text, []byte("$$")) && loneDollars.Match(text) {
 		o.Halved()
+	}
+	if o.Incomplete {
+		values = withPlaceholders(string(text), values)
 	}
 	replaced, err := replace(string(text), values, o.Lenient)
 	if err != nil {
@@ -94,6 +99,29 @@ func Object(u *unstructured.Unstructured, values Values, o Options) error {
 	}
 	u.Object = content
 	return nil
+}
+
+// placeholder begins the value of an unknown variable. Like most values, it is valid in names, hosts and images.
+const placeholder = "unknown-variable-"
+
+var withoutDefault = regexp.MustCompile(`\$\{#?([_[:alpha:]]\w*)(?:[^\w:=-]|:[^=-])`)
+
+// withPlaceholders returns the values, and a placeholder for each other variable that a text needs.
+func withPlaceholders(text string, values Values) Values {
+	all := Values{}
+	for _, m := range withoutDefault.FindAllStringSubmatch(text, -1) {
+		all[m[1]] = placeholder + strings.ToLower(strings.ReplaceAll(m[1], "_", ""))
+	}
+	maps.Copy(all, values)
+	return all
+}
+
+// HasPlaceholder reports whether a string, or any string below a map or list, has the placeholder of an unknown variable.
+func HasPlaceholder(value any) bool {
+	return nested.Any(value, func(leaf any) bool {
+		s, _ := leaf.(string)
+		return strings.Contains(s, placeholder)
+	})
 }
 
 // affected reports whether Object could change a value.
@@ -162,8 +190,8 @@ func replace(text string, values Values, lenient bool) (replaced string, err err
 	case size > maxText || len(replaced) > maxText:
 		return "", fmt.Errorf("is larger than %d bytes after its variables are replaced", maxText)
 	case err != nil && missing != "":
-		return "", fmt.Errorf("uses the variable %s, which %w: set it, write ${%s:=default}, or $${%s} for the literal text (known: %s); "+
-			"Flux will fail too", missing, ErrUnset, missing, missing, known(values))
+		return "", fmt.Errorf("uses the variable %s, which %w: set it, write ${%s:=default}, or $${%s} for the literal text (known: %s)",
+			missing, ErrUnset, missing, missing, known(values))
 	case err != nil:
 		return "", fmt.Errorf("has a variable that cannot be parsed: write $${ for a literal ${")
 	}
