@@ -7,11 +7,10 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/refloat-dev/refloat/manifests/redact"
-
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/try/entry"
 )
 

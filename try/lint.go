@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"

@@ -109,18 +109,23 @@ func Secrets(bootstrap []gitops.BootstrapSecret) (secrets []*corev1.Secret, err 
 		case len(other.Data) == 0:
 			byName[s.Name] = s
 		case len(s.Data) > 0 && !(maps.EqualFunc(s.Data, other.Data, bytes.Equal) && maps.Equal(s.Labels, other.Labels)):
-			return nil, fmt.Errorf("the bootstrap Secrets %s/%s and %s/%s differ, but a drill can have only one Secret with this name. "+
-				"Rename one, or use --lint-only", other.Namespace, s.Name, s.Namespace, s.Name)
+			return nil, fmt.Errorf("the bootstrap Secrets %s/%s and %s/%s differ, but a plan can have only one Secret with this name. "+
+				"Rename one, or use refloat try", other.Namespace, s.Name, s.Namespace, s.Name)
 		}
 	}
-	for name, s := range sortedmap.All(byName) {
-		if len(s.Data) == 0 { // --bootstrap-secret has only the name, and a run refuses an empty Secret
-			s.Data = map[string][]byte{"placeholder": []byte("refloat try")}
-		}
-		meta := metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name, Labels: s.Labels, Annotations: s.Annotations}
-		secrets = append(secrets, &corev1.Secret{ObjectMeta: meta, Data: s.Data})
+	for _, s := range sortedmap.All(byName) {
+		secrets = append(secrets, secretOf(s))
 	}
 	return secrets, nil
+}
+
+// secretOf returns a bootstrap Secret as it would be beside the plan.
+func secretOf(s gitops.BootstrapSecret) *corev1.Secret {
+	if len(s.Data) == 0 { // --bootstrap-secret has only the name, and a run refuses an empty Secret
+		s.Data = map[string][]byte{"placeholder": []byte("refloat try")}
+	}
+	meta := metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: s.Name, Labels: s.Labels, Annotations: s.Annotations}
+	return &corev1.Secret{ObjectMeta: meta, Data: s.Data}
 }
 
 var workloads = []string{"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod"}

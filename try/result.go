@@ -50,6 +50,8 @@ type Cluster struct {
 	Drill *Drill `json:"drill,omitempty"`
 	// Unpulled are the images that could not be pulled on this machine.
 	Unpulled []string `json:"unpulledImages,omitempty"`
+	// DrillReport is nil if there was no drill.
+	DrillReport *report.Report `json:"-"`
 	// Sandbox is an input of Drilled.
 	Sandbox Sandbox `json:"-"`
 
@@ -140,9 +142,7 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	explained := false
 	for _, wave := range r.Waves {
 		for _, o := range wave.Objects {
-			// The phase can time out before a workload whose pods have a problem does.
-			late := failure.Reason == v1beta1.ReasonTimedOut && failure.Phase == v1beta1.PhaseWaves && o.Cause != "" && o.ReadyAt == nil
-			if (o.Failed || late) && !o.Optional {
+			if o.Failed && !o.Optional {
 				explained = c.addFailed(o, kubernetes, len(c.Gaps)+omitted == 0) || explained
 			}
 		}

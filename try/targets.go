@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/kinds/tools"
-
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -21,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
+	"github.com/refloat-dev/refloat/manifests/kinds/tools"
 	"github.com/refloat-dev/refloat/manifests/source/chart"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/entry"

@@ -20,7 +20,6 @@ import (
 	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
-	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/try/entry"
 	"github.com/refloat-dev/refloat/try/linter"
 )
@@ -49,6 +48,8 @@ type Trial struct {
 	Timeout time.Duration
 	// Say reports progress.
 	Say func(format string, args ...any)
+	// Progress shows what a drill waits for, in place of the last such text. It is optional.
+	Progress func(string)
 
 	// Clusters are the results.
 	Clusters []*Cluster
@@ -66,14 +67,6 @@ type Trial struct {
 	survey  *entry.Survey
 	// current has the working tree, and base the commit of Base; it may be nil.
 	current, base *git.Snapshot
-}
-
-// Driller runs drills in a sandbox.
-type Driller interface {
-	// Start starts the sandbox, and returns its version of Kubernetes.
-	Start(ctx context.Context) (version string, err error)
-	// Drill creates a plan, drills it and returns the report.
-	Drill(ctx context.Context, plan *v1beta1.RecoveryPlan) (*report.Report, error)
 }
 
 // Lint commits the working tree, finds its clusters and lints them.
@@ -170,28 +163,25 @@ func (t *Trial) Plan(c *Cluster, version string) (plan *v1beta1.RecoveryPlan, om
 	return Plan(request)
 }
 
-// BootstrapSecrets returns those of all drills.
-func (t *Trial) BootstrapSecrets() (all []gitops.BootstrapSecret) {
-	for _, c := range t.Clusters {
-		all = append(all, t.drills[c].Options.BootstrapSecrets...)
-	}
-	return all
+// BootstrapSecrets returns those of the plan for a cluster.
+func (t *Trial) BootstrapSecrets(c *Cluster) []gitops.BootstrapSecret {
+	return t.drills[c].Options.BootstrapSecrets
 }
 
-// Drill starts a sandbox and drills the clusters in which lint found no error, one by one. It returns an
-// error only if it is interrupted: the findings of lint are useful without a drill.
-func (t *Trial) Drill(ctx context.Context, d Driller) error {
+// Drill drills the clusters in which lint found no error, one by one. If there are any, it calls open, which also returns
+// the version of Kubernetes. Drill returns an error only if it is interrupted: the findings of lint are useful without a drill.
+func (t *Trial) Drill(ctx context.Context, open func(context.Context) (Planes, string, error)) error {
 	if len(t.drills) == 0 {
 		return nil
 	}
-	version, failure := d.Start(ctx)
+	planes, version, failure := open(ctx)
 	for _, c := range t.Clusters {
 		if _, ok := t.drills[c]; !ok {
 			continue
 		}
 		err := failure
 		if err == nil {
-			err = t.untilDiskIsFull(ctx, func(ctx context.Context) error { return t.drill(ctx, d, c, version) })
+			err = t.untilDiskIsFull(ctx, func(ctx context.Context) error { return t.drill(ctx, planes, c, version) })
 		}
 		if ctx.Err() != nil {
 			return ctx.Err()
@@ -203,20 +193,20 @@ func (t *Trial) Drill(ctx context.Context, d Driller) error {
 	return nil
 }
 
-func (t *Trial) drill(ctx context.Context, d Driller, c *Cluster, version string) error {
+func (t *Trial) drill(ctx context.Context, planes Planes, c *Cluster, version string) error {
 	if len(t.Clusters) > 1 {
 		t.Say("drill of %s", c.Name())
 	}
 	plan, omitted := t.Plan(c, version)
-	r, err := d.Drill(ctx, plan)
-	if err != nil {
+	c.DrillReport = (&drillRun{trial: t, plan: plan, options: t.drills[c].Options, planes: planes}).run(ctx)
+	if err := cmp.Or(context.Cause(ctx), planes.Remove(ctx, plan.Name)); err != nil {
 		return err
 	}
 	c.Sandbox = t.Sandbox
 	c.Sandbox.Keyless = c.keyless() &&
 		slices.ContainsFunc(t.drills[c].Objects, func(o manifests.Object) bool { return render.Sealed(o.Object) })
 	c.Sandbox.Placeholders = c.Sandbox.Placeholders || c.Sandbox.Keyless || len(t.config.Assume.Secrets) > 0
-	c.Drilled(r, version, omitted)
+	c.Drilled(c.DrillReport, version, omitted)
 	return nil
 }
 

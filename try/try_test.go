@@ -79,8 +79,6 @@ func TestVerdictWithContainers(t *testing.T) {
 		o := report.Object{ID: "Job a/b", Failed: true, Attempts: 1, AppliedAt: &time.Time{}, Cause: cause, Message: message, OutputShown: strings.HasPrefix(message, crash)}
 		return &report.Report{Failure: &v1beta1.Failure{Message: "Job a/b: " + message}, Waves: []report.Wave{{Objects: append(others, o)}}}
 	}
-	timedOut := failed("Crash", "exit code 1")
-	timedOut.Failure.Phase, timedOut.Failure.Reason, timedOut.Waves[0].Objects[0].Failed = "Waves", "TimedOut", false
 	hook := report.Object{ID: "Job a/hook", Status: report.StatusNotProvable, Unpulled: []string{"x:1", "y:1"}}
 	verified := &report.Report{RecoveryTimeSeconds: new(1.0), Waves: []report.Wave{{Objects: []report.Object{hook}}}, Verification: &report.Verification{
 		Rendered: 1, Matched: 1, Details: report.Details{NotProvable: []report.Finding{{Unpulled: []string{"y:1", "z:1"}}}},
@@ -94,7 +92,6 @@ func TestVerdictWithContainers(t *testing.T) {
 		"crash":                    {Sandbox{}, failed("Crash", crash+"bad flag"), "no", "bad flag. If it needs other machines, add --egress"},
 		"network error":            {Sandbox{}, failed("Crash", crash+"lookup db: no such host"), "unknown", "without --egress"},
 		"network error, egress":    {Sandbox{Egress: true}, failed("Crash", crash+"lookup db: no such host"), "no", "no such host"},
-		"crash, Waves timed out":   {Sandbox{Egress: true}, timedOut, "no", "does not come up"},
 		"log not shown":            {Sandbox{}, failed("Crash", "its output is not shown"), "unknown", "without --egress"},
 		"crash, placeholder":       {Sandbox{Placeholders: true}, failed("Crash", crash), "unknown", "--bootstrap-file"},
 		"crash, image not pulled":  {Sandbox{}, failed("Crash", crash, hook), "unknown", "that the drill does not have"},

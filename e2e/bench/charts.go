@@ -24,7 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 )
 
-// beforeOneIndex is the commit that the lint of charts is compared with.
+// beforeOneIndex is the commit that the lint of charts and refloat try are compared with.
 const beforeOneIndex = "36f0c755"
 
 // lints are the situations in which each version lints the repository, in this order.
@@ -244,7 +244,7 @@ func measure(cmd *exec.Cmd) (u usage, _ []byte, err error) {
 	for running := true; running; {
 		select {
 		case <-ticker.C:
-			u.peakMiB = max(u.peakMiB, memoryOfFamily(cmd.Process.Pid))
+			u.peakMiB = max(u.peakMiB, memoryBelow(strconv.Itoa(os.Getpid())))
 		case err = <-ended:
 			running = false
 		}
@@ -260,16 +260,14 @@ func measure(cmd *exec.Cmd) (u usage, _ []byte, err error) {
 	}
 }
 
-// memoryOfFamily returns the memory of a process and its children in MiB. It leaves out mapped files, because the
-// children are copies of the same program.
-func memoryOfFamily(pid int) float64 {
-	self := strconv.Itoa(pid)
-	total := privateMiB(self)
-	lists, _ := filepath.Glob("/proc/" + self + "/task/*/children")
+// memoryBelow returns the memory of the descendants of a process in MiB. It leaves out mapped files, because many of them
+// are copies of the same program.
+func memoryBelow(pid string) (total float64) {
+	lists, _ := filepath.Glob("/proc/" + pid + "/task/*/children")
 	for _, list := range lists {
 		text, _ := os.ReadFile(list) // threads and processes come and go
 		for child := range strings.FieldsSeq(string(text)) {
-			total += privateMiB(child)
+			total += privateMiB(child) + memoryBelow(child)
 		}
 	}
 	return total

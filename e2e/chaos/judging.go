@@ -18,10 +18,9 @@ import (
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
-
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // judge checks the run by the audit logs, and compares its end with that of a run without faults.

@@ -13,9 +13,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/controller"
-	"github.com/refloat-dev/refloat/recovery/engine"
-
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
 const (

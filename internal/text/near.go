@@ -24,7 +24,7 @@ func Near(want string, names []string) []string {
 		if len(n) > 250 {
 			continue
 		}
-		cost := distance(want, n)
+		cost := Distance(want, n)
 		if strings.Contains(n, want) || strings.Contains(want, n) {
 			cost = min(cost, 2)
 		}
@@ -42,8 +42,8 @@ func Near(want string, names []string) []string {
 	return best
 }
 
-// distance is the number of single-character edits between two short strings.
-func distance(a, b string) int {
+// Distance is the number of single-character edits between two short strings.
+func Distance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {
 		row[j] = j

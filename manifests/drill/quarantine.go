@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-
 	"github.com/refloat-dev/refloat/manifests"
 )
 

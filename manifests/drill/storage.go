@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
-
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // outside contains the volume types whose data is not on the nodes of the cluster. A drill that

@@ -12,14 +12,13 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/refloat-dev/refloat/manifests/index"
-	"github.com/refloat-dev/refloat/manifests/kinds/generated"
-	"github.com/refloat-dev/refloat/manifests/render/envsubst"
-
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 )
@@ -49,7 +48,7 @@ type driver struct {
 	// opened has the values that were decrypted so far.
 	opened *redact.Texts
 	// unknown is flux.Expander.Unknown.
-	unknown map[manifests.ID]manifests.Origin
+	unknown map[manifests.ID]bool
 }
 
 func newDriver(snap *git.Snapshot, o Options, charts *Charts) *driver {
@@ -59,7 +58,7 @@ func newDriver(snap *git.Snapshot, o Options, charts *Charts) *driver {
 	d := &driver{
 		problems: &problems{lint: o.Mode == Lint}, options: o, state: newState(),
 		turns: make([]manifests.ID, 1), attempt: attempts{}, times: map[manifests.ID]int{}, stages: map[manifests.ID]stage{}, charts: charts,
-		argo: newArgoTool(snap, o, inner, charts), unknown: map[manifests.ID]manifests.Origin{},
+		argo: newArgoTool(snap, o, inner, charts), unknown: map[manifests.ID]bool{},
 	}
 	d.tools = toolset{fluxTool{Expander: &flux.Expander{
 		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(), Unknown: d.unknown,
@@ -115,16 +114,23 @@ func (d *driver) expandAll(ctx context.Context) error {
 func (d *driver) giveUpOnVariables() bool {
 	before := len(d.unknown)
 	made := sync.OnceValue(func() *generated.Index { return generated.Of(d.state.all(), nil) })
-	for _, id := range d.attempt.ids() {
-		a := d.attempt[id]
+	for id, a := range d.attempt {
 		if !d.lint || id.GroupKind() != index.FluxKustomization || a.waiting == nil || a.waiting.Needs.Name == "" {
 			continue
 		}
 		if _, later := made().Maker(a.waiting.Needs); !later {
-			d.unknown[a.waiting.Needs] = cmp.Or(d.unknown[a.waiting.Needs], a.origin)
+			d.unknown[a.waiting.Needs] = true
 		}
 	}
 	return len(d.unknown) > before
+}
+
+// mayBeDueToVariable reports whether a placeholder can be the reason why a definition fails.
+func mayBeDueToVariable(def manifests.Object, err error) bool {
+	if missing, ok := errors.AsType[*render.MissingPathError](err); ok {
+		return envsubst.HasPlaceholder(missing.Path)
+	}
+	return envsubst.HasPlaceholder(def.Object) || helm.Temporary(err) // the address of its source can have one, too
 }
 
 // errPlaceholder is why a definition is skipped that fails with the placeholder of a variable.
@@ -214,7 +220,7 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 		a.skipped = &skippedError{Err: err, OnPurpose: a.skipped.OnPurpose, Cause: a.skipped.Cause} // adds the location
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false, err
-	case envsubst.HasPlaceholder(def.object.Object), len(d.unknown) > 0 && helm.Temporary(err): // as for an address in its source
+	case len(d.unknown) > 0 && mayBeDueToVariable(def.object, err):
 		a.skipped = &skippedError{Err: fmt.Errorf("%s: %s %w", a.origin, unitName(id), errPlaceholder)}
 	default:
 		if helm.Temporary(err) {

@@ -11,12 +11,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/render/envsubst"
-
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -118,13 +117,6 @@ func (d *driver) collectWarnings() {
 		}
 	}
 	d.warn(d.argo.warnings()...)
-	for id, at := range d.unknown {
-		if _, rendered := d.state.Get(id); !rendered {
-			p := manifests.Problemf(manifests.NotChecked, at, "placeholders stand for the variables of %s", id)
-			p.Err, p.Fix = &manifests.Confined{}, "Pass it with --bootstrap-file."
-			d.warnings = append(d.warnings, p)
-		}
-	}
 	if d.options.Mode != Lint { // lint has a rule for them
 		d.warn(d.state.unread()...)
 	}

@@ -4,10 +4,9 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/refloat-dev/refloat/internal/nested"
-
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )

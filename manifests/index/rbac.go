@@ -41,22 +41,28 @@ func (it *Item) WriteRules() []map[string]any {
 	return slices.DeleteFunc(nested.Maps(it.Raw, "rules"), onlyReads)
 }
 
-// Creators returns the ServiceAccounts that may create an object. Rules for all resources do not count, because tools such as
-// Argo CD have them without creating anything of their own.
-func (x *Index) Creators(id manifests.ID) map[manifests.ID]bool {
-	creates := func(rule map[string]any) bool {
-		named := slices.Contains(nested.Strings(rule, "resources"), x.Resource(id.GroupKind()))
-		return named && lists(rule, "apiGroups", id.Group) && lists(rule, "verbs", "create")
-	}
-	accounts := map[manifests.ID]bool{}
+// Creators returns the ServiceAccounts that may create an object: by a rule that names its resource, and by a broader one.
+func (x *Index) Creators(id manifests.ID) (named, broad map[manifests.ID]bool) {
+	resource := x.Resource(id.GroupKind())
+	named, broad = map[manifests.ID]bool{}, map[manifests.ID]bool{}
 	for _, binding := range x.OfKind(RoleBinding, ClusterRoleBinding) {
-		role := x.Get(binding.Role())
-		applies := binding.Is(ClusterRoleBinding) || binding.ID.Namespace == id.Namespace
-		if applies && role != nil && slices.ContainsFunc(nested.Maps(role.Raw, "rules"), creates) {
-			maps.Copy(accounts, binding.Accounts())
+		if binding.Is(RoleBinding) && binding.ID.Namespace != id.Namespace {
+			continue
+		}
+		if slices.Contains([]string{"cluster-admin", "admin", "edit"}, binding.Role().Name) {
+			maps.Copy(broad, binding.Accounts())
+		}
+		for _, rule := range nested.Maps(cmp.Or(x.Get(binding.Role()), &Item{}).Raw, "rules") {
+			switch {
+			case !lists(rule, "apiGroups", id.Group) || !lists(rule, "verbs", "create"):
+			case slices.Contains(nested.Strings(rule, "resources"), resource):
+				maps.Copy(named, binding.Accounts())
+			case lists(rule, "resources"):
+				maps.Copy(broad, binding.Accounts())
+			}
 		}
 	}
-	return accounts
+	return named, broad
 }
 
 // Operators returns the workloads that may write the status of each custom kind. Rules for all API

@@ -4,11 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/refloat-dev/refloat/manifests/kinds"
-
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 

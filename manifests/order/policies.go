@@ -5,9 +5,6 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/refloat-dev/refloat/manifests/kinds"
-
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -15,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 const admissionGroup = "admissionregistration.k8s.io"
@@ -51,7 +49,7 @@ func enginePolicies(s *set, g *draft) {
 		if len(engine) == 0 {
 			continue
 		}
-		basic := s.basicNamespaces()
+		basic := s.basicNamespaces(engine)
 		goesFirst := func(i int) bool {
 			it := s.Items[i]
 			if it.Is(index.Namespace) {
@@ -69,10 +67,16 @@ func enginePolicies(s *set, g *draft) {
 	}
 }
 
-// basicNamespaces returns those with the operators and with what makes nodes usable. A policy engine can need these in ways
-// that no field shows, such as for its nodes, its certificate or its image.
-func (s *set) basicNamespaces() map[string]bool {
+// basicNamespaces returns those that a policy engine can need for its nodes, its certificate or its image: the namespaces of
+// operators and of its registry. The empty one stands for cluster-scoped objects, such as their roles.
+func (s *set) basicNamespaces(engine []*index.Workload) map[string]bool {
 	basic := map[string]bool{metav1.NamespaceNone: true, metav1.NamespaceSystem: true}
+	for _, w := range engine {
+		for _, image := range kinds.Path("containers.image").Strings(w.Pod) {
+			registry, _ := s.Hosts.Serving(index.HostOf(image))
+			basic[registry.Namespace] = true
+		}
+	}
 	for _, w := range s.Workloads {
 		isOperator := slices.ContainsFunc(kinds.Controllers(), func(c *kinds.Controller) bool { return c.RunsIn(w.Unstructured) })
 		if isOperator || slices.Contains(s.forNodes, w) {
@@ -82,8 +86,7 @@ func (s *set) basicNamespaces() map[string]bool {
 	return basic
 }
 
-// admittedBy returns the objects of the kinds that a policy names, and for pods their workloads. It ignores selectors,
-// because waiting is harmless.
+// admittedBy returns the objects of the kinds that a policy names, and for pods their workloads. It ignores selectors.
 func (s *set) admittedBy(policy *index.Item) (matched []int) {
 	names := map[string]bool{}
 	for _, at := range policy.Facts().Admits {
@@ -92,7 +95,7 @@ func (s *set) admittedBy(policy *index.Item) (matched []int) {
 		}
 	}
 	for _, it := range s.Items {
-		if names[it.ID.Kind] || names[s.Resource(it.ID.GroupKind())] {
+		if names["*"] || names[it.ID.Kind] || names[s.Resource(it.ID.GroupKind())] {
 			matched = append(matched, it.At)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/kustomize/api/konfig"
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/api/resmap"
 	"sigs.k8s.io/kustomize/api/resource"
@@ -35,16 +36,17 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 	if lacksRemote {
 		r.warnings.add(unread(relocated(r.files, err))...)
 	}
-	defer func() { r.reduced = whole }()
-	for _, r.reduced = range []reduction{withoutRemotes, withoutDependents} {
-		if objects, _, failed := r.attempt(ctx, unit, dir); failed == nil && len(objects) > 0 {
-			return objects, nil
+	defer func() { r.reduced = 0 }()
+	var failed error
+	for _, r.reduced = range reductions {
+		if objects, _, failed = r.attempt(ctx, unit, dir); failed == nil {
+			break
 		}
 	}
-	if r.changes != nil { // a definition without objects would count as empty
+	if failed == nil && len(objects) == 0 && r.changes != nil { // a definition without objects would count as empty
 		return nil, err
 	}
-	return nil, ctx.Err()
+	return objects, r.suspectedFaults.explain(failed)
 }
 
 // attempt surveys and builds a kustomization. It also reports whether a chart of it was skipped.
@@ -138,6 +140,9 @@ func (s *survey) options() *krusty.Options {
 
 const originAnnotation = "config.kubernetes.io/origin"
 
+// With managedByLabel, the library writes an invalid value where the program of the same release writes its version.
+const unversioned, versioned = "kustomize-(devel)", "kustomize-v5.8.1"
+
 // object converts a resource and finds its location in the repository.
 func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 	c, unwritable, err := convert(res)
@@ -152,6 +157,9 @@ func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 	content := c.content
 	if err := s.resources.restore(content, c.placeholders); err != nil {
 		return manifests.Object{}, err
+	}
+	if labels := nested.Map(content, "metadata", "labels"); labels[konfig.ManagedbyLabelKey] == unversioned && s.r.flux == nil {
+		labels[konfig.ManagedbyLabelKey] = versioned
 	}
 	o := manifests.Object{
 		Unstructured: &unstructured.Unstructured{Object: content},

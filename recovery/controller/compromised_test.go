@@ -20,11 +20,10 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/point"
-
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 func withFenceHook(p *v1beta1.RecoveryPlan) {

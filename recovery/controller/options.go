@@ -47,8 +47,6 @@ type Options struct {
 	AllowRemoteBases bool
 	// Partial and Offline are as in engine.Options. With Partial, every run has the drill profile.
 	Partial, Offline bool
-	// Trusted is as in engine.Options.
-	Trusted []string
 	// Images sets how the images of plans are checked. The zero value asks no registry.
 	Images check.ImageOptions
 	// MaxActive is how many runs may work at a time before scheduled ones wait; 0 for no limit.
@@ -75,7 +73,6 @@ func (o Options) withDefaults() Options {
 	if o.Engine == nil {
 		o.Engine = engine.New(engine.Options{
 			CacheDir: o.CacheDir, AllowRemoteBases: o.AllowRemoteBases, Partial: o.Partial, Offline: o.Offline, Clock: o.Clock, Log: o.Log,
-			Trusted: o.Trusted,
 		})
 	}
 	if o.Drainer == nil {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 

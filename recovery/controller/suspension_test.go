@@ -14,9 +14,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/hub"
-
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
 const followsBranch = `apiVersion: apiextensions.k8s.io/v1

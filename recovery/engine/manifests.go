@@ -40,6 +40,8 @@ import (
 type Options struct {
 	// CacheDir stores fetched commits, separately for each namespace; empty for no cache.
 	CacheDir string
+	// ChartCacheDir is a cache of charts for all namespaces, for a single user. It is optional.
+	ChartCacheDir string
 	// AllowRemoteBases allows kustomizations to refer to files by URL.
 	AllowRemoteBases bool
 	// Partial skips charts and sources that cannot be read, accepts images that cannot be pulled, and
@@ -255,6 +257,7 @@ func (o Options) ExpandOptions(request RenderRequest, kubernetes string) gitops.
 		// Namespace names contain no dot, so this path is not a namespace's commit cache.
 		sources.ChartCacheDir = filepath.Join(o.CacheDir, "charts.cache", request.Namespace)
 	}
+	sources.ChartCacheDir = cmp.Or(o.ChartCacheDir, sources.ChartCacheDir)
 	var screen *gitops.Screen
 	mode := gitops.Strict
 	switch {

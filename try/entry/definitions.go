@@ -24,6 +24,7 @@ func (s *scanner) definition(p *part, gk schema.GroupKind, d map[string]any) {
 	switch spec := nested.Map(d, "spec"); {
 	case gk.Kind == "FluxInstance" && nested.String(spec, "sync", "path") != "":
 		s.synced = append(s.synced, cleaned(nested.String(spec, "sync", "path")))
+		p.refer(nested.String(spec, "sync", "path"))
 		if nested.String(spec, "sync", "kind") == "GitRepository" {
 			s.repositories.add(nested.String(spec, "sync", "url"), nested.String(spec, "sync", "path"))
 		}
@@ -61,6 +62,9 @@ func (s *scanner) sources(p *part, value any) {
 	for _, v := range nested.AllMaps(value) {
 		if v["exclude"] != true && v["op"] == nil { // a JSON patch has a path too
 			p.refer(nested.String(v, "path"))
+		}
+		if exclude := nested.String(v, "directory", "exclude"); exclude != "" {
+			p.excludes[pattern(nested.String(v, "path"))] = exclude
 		}
 		if url := nested.String(v, "repoURL"); url != "" && v["chart"] == nil {
 			s.repositories.add(url, nested.String(v, "path"))

@@ -3,7 +3,6 @@
 package entry
 
 import (
-	"bytes"
 	"io/fs"
 	"maps"
 	"path"
@@ -11,9 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/render"
-
 	"github.com/refloat-dev/refloat/manifests/kinds/tools"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // Survey is what a repository has.
@@ -69,7 +67,7 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 	s.skipCredentials()
 	s.leaveToTools()
 	g := newGraph(s.parts)
-	if len(s.fluxClusters(g)) == 0 && rooted(g.entries()) == nil {
+	if len(s.fluxClusters(g)) == 0 {
 		g = s.withUnlistedRoots(g)
 	}
 	survey := &Survey{Aliases: s.aliases(remotes), scanner: s, graph: g}
@@ -96,10 +94,10 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 	return survey
 }
 
-// withUnlistedRoots returns a graph in which the definitions beside and below a kustomization can be entry points, if the
-// kustomization does not mention them and they lead to a part of the repository. Such a root is applied by hand.
+// withUnlistedRoots returns a graph in which a definition beside or below a kustomization is an entry point if the
+// kustomization does not mention it, and it deploys other definitions. Such a root is applied by hand.
 func (s *scanner) withUnlistedRoots(g graph) graph {
-	var unlisted []*part
+	var unlisted, roots []*part
 	for _, p := range s.parts {
 		if p.form == plainFile && p.inner && p.defines && !g.included[p] && !s.mentioned(p.path) {
 			p.inner, unlisted = false, append(unlisted, p)
@@ -108,13 +106,18 @@ func (s *scanner) withUnlistedRoots(g graph) graph {
 	if len(unlisted) == 0 {
 		return g
 	}
-	if wider := newGraph(s.parts); rooted(wider.entries()) != nil {
-		return wider
-	}
+	g = newGraph(s.parts)
 	for _, p := range unlisted {
-		p.inner = true
+		generates := slices.ContainsFunc(p.deploys, func(pattern string) bool { return strings.Contains(pattern, "*") })
+		if generates || slices.ContainsFunc(g.next[p], func(to *part) bool { return to != p && g.defines(to) }) {
+			roots = append(roots, p)
+		}
 	}
-	return g
+	reached := closure(g.next, roots...)
+	for _, p := range unlisted {
+		p.inner = !reached[p]
+	}
+	return newGraph(s.parts)
 }
 
 // mentioned reports whether a kustomization above a file has its name, as that of a patch or in a comment.
@@ -123,7 +126,8 @@ func (s *scanner) mentioned(file string) bool {
 		if p.form != kustomization || !Within(file, p.path) {
 			return false
 		}
-		return bytes.Contains(s.read(render.KustomizationIn(s.files, p.path)), []byte(strings.TrimPrefix(file, p.path+"/")))
+		name := regexp.MustCompile(`(^|[^\w.-])` + regexp.QuoteMeta(strings.ToValidUTF8(strings.TrimPrefix(file, p.path+"/"), "")))
+		return name.Match(s.read(render.KustomizationIn(s.files, p.path)))
 	})
 }
 

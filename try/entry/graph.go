@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
-
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 )
 
 // graph has the references between parts.
@@ -47,7 +47,11 @@ func newGraph(parts []*part) graph {
 		}
 		g.next[p] = slices.Clone(g.includes[p])
 		for _, pattern := range text.Distinct(p.deploys) {
-			g.next[p] = append(g.next[p], g.at(pattern)...)
+			for _, to := range g.at(pattern) {
+				if exclude := p.excludes[pattern]; exclude == "" || !argocd.Excludes(exclude, strings.TrimPrefix(to.path, pattern+"/")) {
+					g.next[p] = append(g.next[p], to)
+				}
+			}
 		}
 	}
 	return g
@@ -124,12 +128,12 @@ func (g graph) syncsItself(p *part) bool {
 	return false
 }
 
-// sharing returns the clusters that use the files of flux bootstrap in a directory. That is the directory itself, unless those
-// files do not name it, and kustomizations outside of it include them. These then add their own path with a patch.
+// sharing returns the clusters that use the files of flux bootstrap in a directory: the kustomizations outside of it that
+// include them and patch their path, and the directory itself, unless it is only a base for those.
 func (g graph) sharing(dir string) (clusters []string) {
 	isSync := func(p *part) bool { return path.Base(p.path) == "gotk-sync.yaml" && path.Dir(path.Dir(p.path)) == dir }
 	at := slices.IndexFunc(g.parts, isSync)
-	if at < 0 || slices.Contains(g.parts[at].syncs, dir) {
+	if at < 0 {
 		return []string{dir}
 	}
 	for _, p := range g.parts {
@@ -137,8 +141,9 @@ func (g graph) sharing(dir string) (clusters []string) {
 			clusters = append(clusters, strings.TrimSuffix(p.path, "/"+flux.Bootstrap))
 		}
 	}
-	if len(clusters) == 0 {
-		return []string{dir}
+	isBase := shared.MatchString(path.Base(dir)) || !slices.Contains(g.parts[at].syncs, dir)
+	if len(clusters) == 0 || !isBase {
+		clusters = append(clusters, dir)
 	}
 	return clusters
 }

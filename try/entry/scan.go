@@ -45,6 +45,8 @@ type part struct {
 	inner bool
 	// includes has the paths that a kustomization lists. deploys has the patterns of those that definitions name.
 	includes, deploys []string
+	// excludes has directory.exclude of Argo CD for some of deploys.
+	excludes map[string]string
 	// defines is true if it has definitions of Flux or Argo CD. syncs has the patterns of its Kustomizations.
 	defines bool
 	syncs   []string
@@ -62,6 +64,8 @@ type scanner struct {
 	parts []*part
 	// synced are the directories of flux bootstrap.
 	synced []string
+	// probing is true if the scanner only looks into a directory for setAside.
+	probing bool
 	// aside are the directories with manifests that were left out for their names.
 	aside []string
 	// foreign are paths with content that does not belong on the cluster.
@@ -74,9 +78,10 @@ type scanner struct {
 }
 
 var (
-	// dependencies are never read. The directories of notDeployed count only if they have a cluster.
+	// dependencies are never read. The directories of notDeployed and retired count only if they have a cluster.
 	dependencies = regexp.MustCompile(`^(cue\.mod|node_modules|vendor)$`)
-	notDeployed  = regexp.MustCompile(`(?i)^_?(archived?|deprecated|disabled|docs?|e2e|examples?|hack|old|samples|starters|testdata|tests)$`)
+	notDeployed  = regexp.MustCompile(`(?i)^_?(docs?|e2e|examples?|hack|samples|starters|testdata|tests)$`)
+	retired      = regexp.MustCompile(`(?i)^_?(archived?|deprecated|disabled|old)$`)
 	// foreignGroups are those of tools, and of a management cluster.
 	foreignGroups = regexp.MustCompile(`^((scaffolder\.)?backstage\.io|kops\.k8s\.io|refloat\.dev|tanka\.dev|kpt\.dev|` +
 		`kustomize\.config\.k8s\.io|` + clusterGroups + `)/`)
@@ -130,19 +135,21 @@ func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
 	}
 }
 
-// setAside reports whether a directory is left out for its name. That is never so if a definition in it deploys itself.
+// setAside reports whether a directory is left out for its name. That is never so if a definition in it deploys
+// itself, or if it is an environment with definitions.
 func (s *scanner) setAside(dir string, inner bool) bool {
 	if dependencies.MatchString(path.Base(dir)) || s.ofRole(dir) {
 		return true
 	}
-	if !notDeployed.MatchString(path.Base(dir)) {
+	if s.probing || !notDeployed.MatchString(path.Base(dir)) && !retired.MatchString(path.Base(dir)) {
 		return false
 	}
-	probe := &scanner{files: s.files, from: s.from}
+	probe := &scanner{files: s.files, from: s.from, probing: true}
 	probe.scan(dir, inner)
+	isEnvironment := environmentDirs.Has(path.Base(path.Dir(dir))) && !retired.MatchString(path.Base(dir))
 	for _, p := range probe.parts {
 		holds := func(target string) bool { return Within(target, dir) && Within(p.path, target) }
-		if slices.ContainsFunc(p.deploys, holds) || p.defines && path.Base(path.Dir(dir)) == "clusters" {
+		if slices.ContainsFunc(p.deploys, holds) || isEnvironment && p.defines {
 			return false
 		}
 	}
@@ -227,11 +234,14 @@ func (s *scanner) file(name string, data []byte, inner bool) {
 	case ofCluster || foreignGroups.Match(first[1]) || render.ConfiguresTool(string(first[1])) || configuration(data, all):
 		s.foreign = append(s.foreign, name)
 		return
+	case len(all) > 0 && nested.String(all[0], "metadata", "uid") != "" && all[0]["status"] != nil: // it was saved from a cluster
+		s.foreign = append(s.foreign, name)
+		return
 	case !valid && !inner && template.Match(data):
 		s.unread, s.foreign = append(s.unread, Unread{File: name}), append(s.foreign, name)
 		return
 	}
-	p := &part{path: name, inner: inner}
+	p := &part{path: name, inner: inner, excludes: map[string]string{}}
 	for _, d := range all {
 		gk := kindOf(d)
 		if id := gk.Kind + "/" + nested.String(d, "metadata", "namespace") + "/" + nested.String(d, "metadata", "name"); gk.Kind == "Namespace" {

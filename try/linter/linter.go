@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/manifests/kinds/retired"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/imagemirror"
@@ -20,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/kinds/retired"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"

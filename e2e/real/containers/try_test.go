@@ -52,7 +52,7 @@ func TestTryKilled(t *testing.T) {
 	stderr, err := cmd.StderrPipe()
 	must(t, err)
 	must(t, cmd.Start())
-	for lines := bufio.NewScanner(stderr); lines.Scan() && !strings.Contains(lines.Text(), "✔ Bootstrap"); {
+	for lines := bufio.NewScanner(stderr); lines.Scan() && !strings.Contains(lines.Text(), "✔ Provision"); {
 		t.Log(lines.Text())
 	}
 	if !slices.ContainsFunc(usersOf(temporary), func(p string) bool { return strings.HasSuffix(p, " kubelet") }) {

@@ -5,13 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/render/envsubst"
-
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 )
 
 // findings collects the results of the rules. It removes private values, and applies the annotations that suppress rules.
@@ -93,7 +92,7 @@ func (f finding) about(items []*item) Finding {
 		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].ID, Origin: items[0].Origin,
 		Subject: f.subject, Fix: cmp.Or(f.fix, r.Fix), Missing: f.missing,
 	}}
-	if envsubst.HasPlaceholder(f.subject) || f.rule == manifests.InvalidObject && envsubst.HasPlaceholder(items[0].Raw) {
+	if f.rule == manifests.InvalidObject && envsubst.HasPlaceholder(items[0].Raw) {
 		out.Severity = out.Severity.Lowered()
 		f.message += "; the cause may be a variable, whose value is unknown here"
 	}

@@ -38,7 +38,7 @@ func fileFaults(c *checker) {
 			name = manifests.NotChecked // lint does not have the credentials of a plan's mirror
 		}
 		out := withoutObject(name, f.Origin, strings.ReplaceAll(f.Message, "\n", " "))
-		out.Subject = sharedCause(obstacle)
+		out.Subject = cmp.Or(f.Subject, sharedCause(obstacle))
 		out.chart = errors.Is(f.Err, errChartSkipped)
 		switch {
 		case name == manifests.MissingDependency && slices.ContainsFunc(c.Items, func(it *item) bool {

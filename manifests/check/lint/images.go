@@ -6,13 +6,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/render/envsubst"
-
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 )
 
 // registryHost returns the registry host of an image. It is empty for the default registry.

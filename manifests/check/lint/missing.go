@@ -4,9 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
-
-	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -180,38 +177,6 @@ func whyMayExist(c *checker, e expectation, r reference) string {
 		return by.ID.String() + " may create it"
 	}
 	return ""
-}
-
-// mayCreate returns what could create the Secret or ConfigMap that a pod lacks, or nil. That is a workload of the same
-// installation with the right to do so, or the operator of a custom resource after which the object is named.
-func (s *state) mayCreate(r reference) *item {
-	_, fromPods := workloads.Path(r.from.ID.GroupKind())
-	if gk := r.to.GroupKind(); !fromPods || gk != index.Secret && gk != index.ConfigMap {
-		return nil
-	}
-	creators := s.Creators(r.to)
-	inRelease := s.units[r.from.Origin.Unit].Definition.GroupKind() == index.HelmRelease
-	for _, w := range s.Workloads {
-		beside := w.ID.Namespace == r.to.Namespace || inRelease && w.Origin.Unit == r.from.Origin.Unit
-		if beside && creators[w.Account()] {
-			return w.Item
-		}
-	}
-	for _, it := range s.Items {
-		if it.ID.Namespace == r.to.Namespace && strings.HasPrefix(r.to.Name, it.ID.Name+"-") && hasUnknownProducts(it) {
-			return it
-		}
-	}
-	return nil
-}
-
-// hasUnknownProducts reports whether an object is a custom resource, and no file of a product tells what is created for it.
-func hasUnknownProducts(it *item) bool {
-	facts := it.Facts()
-	isDefinition := flux.Owns(it.ID.GroupKind()) || it.ID.Group == index.Application.Group
-	applies := func(c kinds.Creation) bool { return len(c.IDs(it.Raw, it.ID.Namespace)) > 0 }
-	known := facts.NoPods || facts.Harmless || slices.ContainsFunc(facts.Creates, applies)
-	return !builtinGroup(it.ID.Group) && !isDefinition && !known
 }
 
 // missingKeys reports references to missing keys of rendered Secrets and ConfigMaps.

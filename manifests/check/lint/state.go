@@ -107,7 +107,9 @@ func (s *state) findOpaque(faults []manifests.Problem) {
 	releases := where(s.Items, func(it *item) bool { return it.Facts().Release != nil })
 	s.opaque = slices.Concat(unexpanded, releases)
 	for _, f := range faults {
-		if (f.Rule == manifests.NotChecked || f.Hides) && f.File != "" {
+		if definition := s.Get(f.Object); definition != nil && f.Unchecked() { // its objects can have other names
+			s.opaque = append(s.opaque, definition)
+		} else if (f.Unchecked() || f.Hides) && f.File != "" {
 			id := manifests.ID{Kind: "Path", Name: f.File}
 			if errors.Is(f.Err, errChartSkipped) {
 				id.Kind = "Chart"
@@ -141,7 +143,9 @@ func (s *state) brings(namespace string, but ...*item) []*item {
 	return where(s.opaque, func(it *item) bool {
 		targets := targetsOf(it)
 		inTargets := namespace == "" || len(targets) == 0 || slices.Contains(targets, namespace)
-		return inTargets && s.reaches(it, namespace) && !slices.Contains(but, it)
+		parent := s.Get(s.units[it.Origin.Unit].Definition)
+		excluded := slices.Contains(but, it) || parent != nil && slices.Contains(but, parent) && slices.Contains(s.opaque, parent)
+		return inTargets && s.reaches(it, namespace) && !excluded
 	})
 }
 

@@ -106,3 +106,9 @@ func (g *globber) class(rest string) {
 	inner = strings.NewReplacer(`\`, `\\`, `[`, `\[`, `^`, `\^`, `&`, `\&`).Replace(inner)
 	g.emit("["+sign+inner+"]", len(body)+2)
 }
+
+// Excludes reports whether directory.exclude of a source leaves out a file, whose path is relative to that of the source.
+func Excludes(exclude, file string) bool {
+	matches, err := compileGlob(exclude, globOptions{braces: true})
+	return err == nil && matches(file)
+}

@@ -92,9 +92,8 @@ type Expander struct {
 	// Closed is for callers that check what is written and have no keys. Encrypted objects stay
 	// encrypted, and a placeholder replaces their values in other units.
 	Closed bool
-	// Unknown has the ConfigMaps and Secrets with variables that nothing creates, and a place that names each.
-	// Placeholders stand for their values.
-	Unknown map[manifests.ID]manifests.Origin
+	// Unknown has the ConfigMaps and Secrets with variables that nothing creates. Placeholders stand for their values.
+	Unknown map[manifests.ID]bool
 	// KubeVersion is the Kubernetes version of the cluster; "" if it is unknown.
 	KubeVersion string
 	Behavior    Behavior

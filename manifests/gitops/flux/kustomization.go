@@ -160,7 +160,7 @@ func (r *reader) changes(spec kustomizationSpec, oldPatches bool) (render.Change
 
 // variables returns the variables of spec.postBuild. Those of ConfigMaps and Secrets come first, in
 // order, and inline ones override them.
-func (r *reader) variables(p *postBuild, unknown map[manifests.ID]manifests.Origin) (envsubst.Values, error) {
+func (r *reader) variables(p *postBuild, unknown map[manifests.ID]bool) (envsubst.Values, error) {
 	if p == nil {
 		return nil, nil
 	}
@@ -168,8 +168,10 @@ func (r *reader) variables(p *postBuild, unknown map[manifests.ID]manifests.Orig
 	for i, from := range p.SubstituteFrom {
 		field := fmt.Sprintf("spec.postBuild.substituteFrom[%d]", i)
 		data, err := r.data(field, from.Kind, from.Name, from.Optional)
-		if waiting, ok := errors.AsType[*NotYetError](err); ok && unknown[waiting.Needs].File != "" {
-			r.incomplete = true
+		if waiting, ok := errors.AsType[*NotYetError](err); ok && unknown[waiting.Needs] {
+			gap := manifests.Problemf(manifests.NotChecked, r.def.Origin, "placeholders stand for the variables of %s", waiting.Needs)
+			gap.Object, gap.Subject, gap.Err = r.def.ID(), waiting.Needs.String(), manifests.NoBootstrapSecret
+			r.incomplete, r.warnings = true, append(r.warnings, gap)
 		} else if err != nil {
 			return nil, err
 		}

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"regexp"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/redact"
@@ -129,10 +129,20 @@ func (e *Expander) isOwnArtifact(r *reader, id manifests.ID) bool {
 	if !found || id.Name != Bootstrap || nested.String(root.Object, "spec", "sourceRef", "kind") != id.Kind {
 		return false
 	}
+	artifact, found := r.state.Get(id)
+	if !found || release.MatchString(fmt.Sprint(nested.Field(artifact.Object, "spec", "ref"))) {
+		return false
+	}
 	dir := clean(nested.String(root.Object, "spec", "path"))
-	info, err := fs.Stat(e.Snapshot.FS, dir)
-	return dir != "." && err == nil && info.IsDir()
+	if info, err := fs.Stat(e.Snapshot.FS, dir); dir == "." || err != nil || !info.IsDir() {
+		return false
+	}
+	r.warnings = append(r.warnings, manifests.Warningf("%s is read from this repository, because that has its path %s", id, dir))
+	return true
 }
+
+// release matches a reference to an artifact that does not follow a branch.
+var release = regexp.MustCompile(`\d+\.\d+|sha256:|semver:`)
 
 // sameRef reports whether the reference can mean the rendered commit.
 func (e *Expander) sameRef(ref gitRef) bool {

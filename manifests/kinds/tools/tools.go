@@ -21,8 +21,8 @@ type Tool struct {
 	Files    []string       `json:"files"`
 	Contains *regexp.Regexp `json:"contains"`
 	Lacks    *regexp.Regexp `json:"lacks"`
-	// Namespace finds the namespaces that a file deploys to, in its group. It is optional. With a match of Elsewhere, the
-	// file can also deploy to others.
+	// Namespace finds the namespaces that a file deploys to, in its group. With a match of Elsewhere, the file can also
+	// deploy to others. A tool has both or neither.
 	Namespace *regexp.Regexp `json:"namespace"`
 	Elsewhere *regexp.Regexp `json:"elsewhere"`
 	// Owns is the directory, relative to that of the file, whose manifests only the tool can render. It is optional.
@@ -61,7 +61,7 @@ func Of(name string, content func() []byte) *Tool {
 
 // Namespaces returns those that a file of the tool deploys to; nil if it can be any.
 func (t *Tool) Namespaces(content []byte) []string {
-	if t == nil || t.Namespace == nil || t.Elsewhere.Match(content) {
+	if t == nil || t.Namespace == nil || t.Elsewhere == nil || t.Elsewhere.Match(content) {
 		return nil
 	}
 	namespaces := []string{"default"}

@@ -2,8 +2,8 @@
 - name: Helmfile
   files: [helmfile*.y*ml, helmfile*.gotmpl, "*.helmfile.y*ml", "helmfile.d/*"]
   contains: '\bchart"?:|(?m)^(helmfiles|bases):\s+(-|\[\S)'
-  namespace: '\bnamespace"?: *["'']?([a-z0-9-]+)'
-  elsewhere: '\b(helmfiles|bases|hooks)"?:|\bnamespace"?: *["'']?[a-z0-9-]*[{*&]'
+  namespace: '\bnamespace"?:\s*["'']?([a-z0-9-]+)'
+  elsewhere: '(?m)^[^#\n]*\b(helmfiles|bases|hooks)"?:|\bnamespace"?:\s*["'']?[a-z0-9-]*[{*&]'
   command: helmfile template --include-crds
 - name: Helmwave
   files: [helmwave.y*ml, helmwave.y*ml.tpl]

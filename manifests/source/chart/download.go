@@ -1,14 +1,13 @@
 package chart
 
 import (
-	"crypto/rand"
-	"fmt"
-	"strings"
-
 	"context"
+	"crypto/rand"
 	"errors"
+	"fmt"
 	"net/url"
 	"os"
+	"strings"
 
 	"github.com/refloat-dev/refloat/internal/text"
 )

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/internal/nested"
-
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/cluster-api/util/secret"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // kept are the purposes of the Secrets that a plan can keep.

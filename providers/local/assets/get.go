@@ -86,13 +86,6 @@ func (o Options) complete() (Options, error) {
 	return o, err
 }
 
-// Cached reports whether this machine has got programs for a sandbox before.
-func Cached() bool {
-	o, err := Options{}.complete()
-	entries, _ := os.ReadDir(cmp.Or(o.Dir, o.Cache))
-	return err == nil && len(entries) > 0
-}
-
 // wanted returns the recipes of the requested programs.
 func (o Options) wanted() []recipe {
 	return slices.DeleteFunc(slices.Clone(all), func(r recipe) bool {

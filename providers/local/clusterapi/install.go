@@ -45,32 +45,6 @@ func Install(ctx context.Context, config *rest.Config, definitions []*apiextensi
 	return group.Wait()
 }
 
-// Lean returns copies of definitions without descriptions and CEL rules.
-func Lean(definitions []*apiextensionsv1.CustomResourceDefinition) (lean []*apiextensionsv1.CustomResourceDefinition) {
-	for _, d := range definitions {
-		d = d.DeepCopy()
-		for _, version := range d.Spec.Versions {
-			strip(version.Schema.OpenAPIV3Schema)
-		}
-		lean = append(lean, d)
-	}
-	return lean
-}
-
-func strip(s *apiextensionsv1.JSONSchemaProps) {
-	if s == nil {
-		return
-	}
-	s.Description, s.XValidations = "", nil
-	for name, property := range s.Properties {
-		strip(&property)
-		s.Properties[name] = property
-	}
-	if s.Items != nil {
-		strip(s.Items.Schema)
-	}
-}
-
 func install(
 	ctx context.Context,
 	api apiextensions.ApiextensionsV1Interface,

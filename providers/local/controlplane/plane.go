@@ -11,7 +11,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
@@ -92,8 +91,9 @@ func (p *Plane) ready(ctx context.Context, query string) error {
 	return nil
 }
 
-func adminConfig(a *Authorities, e Endpoint, c clock.PassiveClock) (*rest.Config, error) {
-	pair, err := clientPair(a.CA, Admin, c.Now())
+// AdminConfig returns a client configuration with all rights for the control plane with these CA keys.
+func AdminConfig(a *Authorities, e Endpoint, now time.Time) (*rest.Config, error) {
+	pair, err := clientPair(a.CA, Admin, now)
 	if err != nil {
 		return nil, err
 	}

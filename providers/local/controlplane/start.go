@@ -89,7 +89,7 @@ func open(ctx context.Context, o Options) (*Plane, error) {
 	if err != nil {
 		return nil, err
 	}
-	if p.admin, err = adminConfig(p.authorities, endpoint, o.Clock); err != nil {
+	if p.admin, err = AdminConfig(p.authorities, endpoint, now); err != nil {
 		return nil, err
 	}
 	if p.prober, err = rest.HTTPClientFor(p.admin); err != nil {

@@ -21,6 +21,10 @@ func Supervise(ctx context.Context, dir string, log logr.Logger) error {
 	if p.settings, err = p.layout.readSettings(); err != nil {
 		return err
 	}
+	if len(p.settings.Controller) == 0 { // the process that called OpenPlanes looks after its clusters
+		<-ctx.Done()
+		return nil
+	}
 	group, ctx := errgroup.WithContext(ctx)
 	group.Go(func() error {
 		return controlplane.KeepRunning(ctx, p.clock, log.WithValues("part", "management"), func() error {

@@ -47,9 +47,6 @@ type Options struct {
 	Audit bool
 	// Untrusted keeps the manifests of plans from reaching servers on this machine.
 	Untrusted bool
-	// Lean installs the definitions without descriptions and CEL rules, which cost the API server seconds. It is for a
-	// sandbox whose objects only Refloat writes.
-	Lean bool
 	// Kubeadm adds the kubeadm providers and the development provider of the Cluster API project. A
 	// sandbox keeps them, because their webhooks stay registered.
 	Kubeadm bool
@@ -67,32 +64,38 @@ type Options struct {
 // Up starts or repairs the sandbox, and returns when the controller is ready. Parts that run with
 // the right settings are kept.
 func Up(ctx context.Context, o Options) error {
+	_, err := start(ctx, o, (*upper).steps)
+	return err
+}
+
+// start claims the directory of a sandbox, and carries out some steps.
+func start(ctx context.Context, o Options, steps func(*upper) []step) (*upper, error) {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
 	dir, err := process.Canonical(o.Dir)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if err := controlplane.CheckDiskFor(dir, o.Nodes != nil); err != nil {
-		return err
+		return nil, err
 	}
 	l := layout(dir)
 	if err := l.claim(); err != nil {
-		return err
+		return nil, err
 	}
 	lock, err := filelock.Acquire(ctx, l.lock(), func() { o.line("Waiting for another 'sandbox up' or 'sandbox down' in " + dir) })
 	if err != nil {
-		return fmt.Errorf("start the sandbox: %w", err)
+		return nil, fmt.Errorf("start the sandbox: %w", err)
 	}
 	defer lock.Release()
 	u := &upper{options: o, parts: parts{layout: l, clock: o.Clock, log: o.Log}}
-	for _, s := range u.steps() {
+	for _, s := range steps(u) {
 		if err := o.step(s.name, func() error { return s.do(ctx) }); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return nil
+	return u, nil
 }
 
 func (o Options) line(text string) {
@@ -203,9 +206,6 @@ func (u *upper) definitions(ctx context.Context) error {
 			return err
 		}
 		all = append(all, own...)
-	}
-	if u.options.Lean {
-		all = clusterapi.Lean(all)
 	}
 	if err := clusterapi.Install(ctx, u.plane.AdminConfig(), all); err != nil {
 		return err

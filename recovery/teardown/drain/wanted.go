@@ -6,14 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests"
-
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 

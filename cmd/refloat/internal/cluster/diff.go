@@ -10,10 +10,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report"
-
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // difference is the output of verify --latest.

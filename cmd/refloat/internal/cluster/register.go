@@ -13,9 +13,8 @@ import (
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller"
-	"github.com/refloat-dev/refloat/recovery/planrequest"
-
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
 )
 
 // NewRegisterCommand returns refloat cluster register.

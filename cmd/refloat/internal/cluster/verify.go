@@ -16,11 +16,10 @@ import (
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/repo"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report"
-
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 type verifyOptions struct {

@@ -94,10 +94,9 @@ it to the plans and runs of one namespace.`,
 	flags.BoolVar(&o.AllowRemoteBases, "allow-remote-bases", false, "allow remote kustomize bases")
 	flags.BoolVarP(&o.verbose, "verbose", "v", false, "log more")
 	flags.BoolVar(&o.Partial, "sandbox-partial", false,
-		"for refloat try: skip charts, sources and images that cannot be read, and give every run the drill profile")
-	flags.BoolVar(&o.Offline, "sandbox-offline", false, "for refloat try: fetch no charts and other sources")
-	flags.StringArrayVar(&o.Trusted, "sandbox-trusted", nil, "for refloat try: a source that may be read although there are bootstrap Secrets")
-	_, _, _ = flags.MarkHidden("sandbox-partial"), flags.MarkHidden("sandbox-offline"), flags.MarkHidden("sandbox-trusted") // the flags exist
+		"for refloat demo: skip charts, sources and images that cannot be read, and give every run the drill profile")
+	flags.BoolVar(&o.Offline, "sandbox-offline", false, "for refloat demo: fetch no charts and other sources")
+	_, _ = flags.MarkHidden("sandbox-partial"), flags.MarkHidden("sandbox-offline") // the flags exist
 	return cmd
 }
 

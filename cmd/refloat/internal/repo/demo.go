@@ -113,11 +113,10 @@ func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) err
 	if _, err := helper.Find(helper.Name); err != nil {
 		return err
 	}
-	version, err := r.Start(ctx)
+	c, version, err := r.startManagement(ctx, cluster)
 	if err != nil {
 		return cmp.Or(ctx.Err(), err)
 	}
-	c := r.client
 	plan, _ := r.trial.Plan(cluster, version)
 	demo.Prepare(plan)
 	if err := request.CreatePlan(ctx, c, plan); err != nil {

@@ -16,9 +16,9 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	runcmd "github.com/refloat-dev/refloat/cmd/refloat/internal/run"
 	sandboxcmd "github.com/refloat-dev/refloat/cmd/refloat/internal/sandbox"
 	"github.com/refloat-dev/refloat/internal/release"
 	words "github.com/refloat-dev/refloat/internal/text"
@@ -127,10 +127,6 @@ type tryCall struct {
 	example bool
 	// containers is nil if the nodes are simulated.
 	containers *nodes.Settings
-	// started waits for the sandbox, if startEarly was called.
-	started func() error
-	// client is that of the sandbox, after Start.
-	client client.WithWatch
 }
 
 // inWorkDir calls do with a temporary directory. It removes the directory and its sandbox afterwards,
@@ -148,7 +144,7 @@ func (o *tryOptions) inWorkDir(ctx context.Context, env cli.Env, do func(context
 		env.Progress("")
 		env.Say(format, args...)
 	}
-	r := &tryCall{tryOptions: o, Env: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: say}}
+	r := &tryCall{tryOptions: o, Env: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: say, Progress: env.Progress}}
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = cli.WithCode(cli.ExitUnknown, errors.New("interrupted")) // 1 would mean "no"
 	}
@@ -163,14 +159,10 @@ func (r *tryCall) try(ctx context.Context, args []string) (err error) {
 	if err := r.prepare(); err != nil {
 		return cli.BadInput(err)
 	}
-	// With a base, lint finds the sources that the sandbox may read. A first call downloads nothing unless lint passes.
-	if !r.lintOnly && !r.init && r.base == "" && assets.Cached() {
-		defer r.startEarly(ctx)()
-	}
 	err = cli.BadInput(r.trial.Lint(ctx))
 	r.Progress("")
 	if err == nil && !r.lintOnly && !r.init && ctx.Err() == nil {
-		err = r.trial.Drill(ctx, r)
+		err = r.drill(ctx)
 	}
 	switch {
 	case ctx.Err() != nil:
@@ -322,6 +314,11 @@ func (r *tryCall) writeReports() error {
 	err = cmp.Or(err, os.MkdirAll(r.reportDir, 0o700))
 	for name, content := range files {
 		err = cmp.Or(err, cli.WriteWhole(filepath.Join(r.reportDir, name), content))
+	}
+	for _, c := range r.trial.Clusters {
+		if c.DrillReport != nil && err == nil {
+			_, err = runcmd.WriteForms(c.DrillReport, r.reportDir)
+		}
 	}
 	if err == nil {
 		r.Say("reports: %s", r.reportDir)

@@ -21,9 +21,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/refloat-dev/refloat/api/keys"
-	"github.com/refloat-dev/refloat/providers/local/api"
-
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
+	"github.com/refloat-dev/refloat/providers/local/api"
 )
 
 // Annotations between Kubernetes' volume controllers and a provisioner.

@@ -1,0 +1,66 @@
+package lint
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+)
+
+// mayCreate returns what could create the Secret or ConfigMap that a pod lacks, or nil.
+func (s *state) mayCreate(r reference) *item {
+	gk := r.to.GroupKind()
+	fromPods := slices.ContainsFunc(s.inNamespace[r.to.Namespace], func(w *workload) bool { return w.Item == r.from })
+	if !fromPods || gk != index.Secret && gk != index.ConfigMap {
+		return nil
+	}
+	misspelled := func(it *item) bool { return text.Distance(it.ID.Name, r.to.Name) == 1 }
+	if slices.ContainsFunc(s.allIn(r.to.Namespace, gk), misspelled) {
+		return nil
+	}
+	if w := s.creatorBeside(r); w != nil {
+		return w.Item
+	}
+	for _, it := range s.Items {
+		if it.ID.Namespace == r.to.Namespace && strings.HasPrefix(r.to.Name, it.ID.Name+"-") && s.hasUnknownOperator(it, r.from) {
+			return it
+		}
+	}
+	return nil
+}
+
+// creatorBeside returns a workload of the same namespace or release that has the right to create an object, or nil. Broad
+// rights count only for a Job, because tools such as Argo CD have them and create nothing of their own.
+func (s *state) creatorBeside(r reference) *workload {
+	named, broad := s.Creators(r.to)
+	inRelease := s.units[r.from.Origin.Unit].Definition.GroupKind() == index.HelmRelease
+	for _, w := range s.Workloads {
+		isJob := w.Is(index.Job)
+		together := w.Origin.Unit == r.from.Origin.Unit && (inRelease || isJob)
+		beside := together || w.ID.Namespace == r.to.Namespace
+		runsBefore := w.Item != r.from || w.Pod["initContainers"] != nil
+		allowed := named[w.Account()] || isJob && broad[w.Account()]
+		if beside && runsBefore && allowed {
+			return w
+		}
+	}
+	return nil
+}
+
+// hasUnknownOperator reports whether the CRD of an object comes with a workload other than the given one, and no file of a
+// product tells what that creates.
+func (s *state) hasUnknownOperator(it, other *item) bool {
+	crd, defined := s.Definition(it.ID.GroupKind())
+	if !defined || flux.Owns(it.ID.GroupKind()) || it.ID.Group == index.Application.Group {
+		return false
+	}
+	facts := it.Facts()
+	applies := func(c kinds.Creation) bool { return len(c.IDs(it.Raw, it.ID.Namespace)) > 0 }
+	if facts.NoPods || facts.Harmless || facts.Hosts != "" || slices.ContainsFunc(facts.Creates, applies) {
+		return false
+	}
+	return slices.ContainsFunc(s.Workloads, func(w *workload) bool { return w.Item != other && w.Origin.Unit == crd.By.Origin.Unit })
+}

@@ -1,0 +1,156 @@
+package try
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/rest"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// Planes starts empty clusters on this machine.
+type Planes interface {
+	// Start returns when the cluster and its nodes are ready.
+	Start(ctx context.Context, name string) (*rest.Config, error)
+	// Remove also succeeds for a cluster that has not started.
+	Remove(ctx context.Context, name string) error
+}
+
+// drillRun applies a plan to one control plane with the engine of the controller. It needs no management cluster, because
+// nothing has to survive this process.
+type drillRun struct {
+	trial   *Trial
+	plan    *v1beta1.RecoveryPlan
+	options gitops.Options
+	planes  Planes
+
+	engine   engine.Engine
+	secrets  []engine.BootstrapSecret
+	rendered *engine.Rendered
+	target   engine.Target
+	report   *report.Report
+}
+
+// run carries out the phases until one fails, and returns the report.
+func (d *drillRun) run(ctx context.Context) *report.Report {
+	began := time.Now().UTC()
+	r := &report.Report{
+		Operation: v1beta1.OperationDrill, Result: v1beta1.ResultFailed, Outcome: v1beta1.DrillFailed, Reason: "refloat try",
+		Namespace: d.plan.Namespace, Plan: d.plan.Name, Cluster: d.plan.Name, Run: "drill-" + d.plan.Name,
+		Simulated: !d.trial.Sandbox.Containers, StartedAt: &began, Waves: []report.Wave{},
+	}
+	d.report = r
+	succeeded := d.phase(ctx, v1beta1.PhasePreflight, d.render) &&
+		d.phase(ctx, v1beta1.PhaseProvision, d.provision) &&
+		d.phase(ctx, v1beta1.PhaseWaves, d.apply) &&
+		d.phase(ctx, v1beta1.PhaseVerify, d.verify)
+	r.FinishedAt = new(time.Now().UTC())
+	if succeeded {
+		r.Result, r.Outcome = v1beta1.ResultSucceeded, v1beta1.DrillSucceeded
+		r.RecoveryTimeSeconds = new(r.FinishedAt.Sub(began).Seconds())
+	}
+	r.CriticalPath, r.Deviations = report.PathOf(r), report.DeviationsOf(r)
+	return r
+}
+
+// phase records and prints one phase, and reports whether it succeeded.
+func (d *drillRun) phase(ctx context.Context, name v1beta1.Phase, do func(context.Context) (message string, err error)) bool {
+	began, mark := time.Now().UTC(), "✔"
+	message, err := do(ctx)
+	if err != nil {
+		mark, message = "✗", err.Error()
+		d.report.Failure = &v1beta1.Failure{Phase: name, Reason: v1beta1.ReasonFailed, Message: message}
+	}
+	took := time.Since(began)
+	d.report.Phases = append(d.report.Phases,
+		report.Phase{Name: name, StartedAt: began, FinishedAt: new(began.Add(took)), Seconds: took.Seconds(), Message: message})
+	if ctx.Err() == nil {
+		d.trial.Say("%s %-10s %7s  %s", mark, name, text.Seconds(took), redact.Printable(text.Line(message, 2000)))
+	}
+	return err == nil
+}
+
+func (d *drillRun) render(ctx context.Context) (message string, err error) {
+	o := engine.Options{
+		Partial: true, Offline: d.options.Offline, AllowRemoteBases: d.options.AllowRemoteBases,
+		ChartCacheDir: d.options.Sources.ChartCacheDir,
+	}
+	if d.trial.base != nil {
+		o.Trusted = append([]string{}, d.trial.Trusted...) // nil would trust every source
+	}
+	d.engine = engine.New(o)
+	request := engine.RequestFor(d.plan.Spec, d.plan.Namespace, d.plan.Name, "", engine.Access{})
+	request.Mirrors = d.options.Sources.Mirrors
+	for _, s := range d.options.BootstrapSecrets {
+		if s.Kind == "Secret" { // a plan has no bootstrap ConfigMaps
+			secret := secretOf(s)
+			s.Data = secret.Data
+			request.BootstrapSecrets = append(request.BootstrapSecrets, s)
+			d.secrets = append(d.secrets, engine.BootstrapSecret{Namespace: s.Namespace, Secret: secret})
+		}
+	}
+	if request.Drill, err = engine.DrillOptions(d.plan.Spec.Drill); err != nil {
+		return "", err
+	}
+	if d.rendered, err = d.engine.Render(ctx, request); err != nil {
+		return "", err
+	}
+	r := d.rendered
+	d.report.RenderDigest, d.report.Drilled, d.report.Unread, d.report.Notes = r.Digest, r.Drilled, r.Unread, r.Warnings
+	return text.Count(len(r.State), "object") + " in " + text.Count(r.Waves, "wave"), r.Stuck
+}
+
+func (d *drillRun) provision(ctx context.Context) (string, error) {
+	config, err := d.planes.Start(ctx, d.plan.Name)
+	if err != nil {
+		return "", err
+	}
+	ours := func(context.Context) error { return nil } // only this process has the keys of the cluster
+	d.target = engine.Target{Config: config, Guard: ours, Simulated: d.report.Simulated}
+	version := d.plan.Spec.Cluster.Variables["KUBERNETES_VERSION"]
+	return "Kubernetes " + version, d.engine.WriteBootstrapSecrets(ctx, d.target, d.secrets)
+}
+
+func (d *drillRun) apply(ctx context.Context) (string, error) {
+	limits := engine.ApplyLimits{Timeout: recovery.WaveTimeout(d.plan.Spec)}
+	objects, err := d.engine.Apply(ctx, d.rendered, d.target, limits, d.showProgress)
+	d.report.Waves = report.WavesOf(objects)
+	return text.Count(len(objects), "object") + " applied", err
+}
+
+// verify compares until the cluster matches, because controllers can still write after the objects are healthy.
+func (d *drillRun) verify(ctx context.Context) (string, error) {
+	settings := engine.VerifySettings{Expected: gitops.IDs(d.options.BootstrapSecrets)}
+	var last error
+	limit := max(recovery.WaveTimeout(d.plan.Spec), time.Minute)
+	err := wait.PollUntilContextTimeout(ctx, 2*time.Second, limit, true, func(ctx context.Context) (bool, error) {
+		v, err := d.engine.Verify(ctx, d.rendered, d.target, settings, d.showProgress)
+		if err == nil {
+			d.report.Verification, err = v.Verification, errors.New(report.Mismatch(v.Verification, len(d.rendered.State)))
+		}
+		if ctx.Err() == nil {
+			last = err
+		}
+		return d.report.Verification.Matches(), nil
+	})
+	if err != nil {
+		return "", cmp.Or(last, err)
+	}
+	return d.report.Verification.Verdict(), nil
+}
+
+func (d *drillRun) showProgress(p engine.ApplyProgress) {
+	if show := d.trial.Progress; show != nil && p.Waiting != "" {
+		show("waiting for " + p.Waiting)
+	}
+}
