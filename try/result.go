@@ -75,6 +75,8 @@ type Drill struct {
 	Containers bool `json:"containers,omitempty"`
 	// Reclassed counts the claims that got the default StorageClass in place of one from outside of the repository.
 	Reclassed int `json:"claimsWithDefaultClass,omitempty"`
+	// OnAnyNode counts the workloads whose node labels were ignored, because the repository does not define the nodes.
+	OnAnyNode int `json:"workloadsOnAnyNode,omitempty"`
 	// Keyless is true if encrypted values were not decrypted.
 	Keyless bool `json:"placeholders,omitempty"`
 }
@@ -125,12 +127,10 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 			NotProvable: v.NotProvable,
 			Containers:  c.Sandbox.Containers,
 		}
-		c.Drill.Reclassed, c.Drill.Keyless = changes(r, drill.StorageClassRule), c.Sandbox.Keyless
+		c.Drill.Reclassed, c.Drill.OnAnyNode = changes(r, drill.StorageClassRule), changes(r, drill.NodesRule)
+		c.Drill.Keyless = c.Sandbox.Keyless
 		if omitted > 0 {
 			c.Gaps = append(c.Gaps, "the drill left out "+text.Count(omitted, "object")+" with CRDs from elsewhere")
-		}
-		if n := changes(r, drill.NodesRule); n > 0 {
-			c.Gaps = append(c.Gaps, "the drill ignored the node labels of "+text.Count(n, "workload"))
 		}
 		return
 	}
@@ -274,10 +274,13 @@ func (d *Drill) String() string {
 	case d.Containers:
 		s += fmt.Sprintf("; the health of %d is not provable, see the report", d.NotProvable)
 	default:
-		s += fmt.Sprintf("; the health of %d is not provable on simulated nodes, see the report; --nodes containers runs the pods", d.NotProvable)
+		s += fmt.Sprintf("; %d need real pods to show their health (--nodes containers)", d.NotProvable)
 	}
 	if d.Reclassed > 0 {
 		s += "; " + text.Count(d.Reclassed, "claim") + " used the default StorageClass of the sandbox"
+	}
+	if d.OnAnyNode > 0 {
+		s += "; the node labels of " + text.Count(d.OnAnyNode, "workload") + " were ignored"
 	}
 	if d.Keyless {
 		s += "; encrypted values were placeholders"

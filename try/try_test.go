@@ -48,7 +48,7 @@ func TestVerdict(t *testing.T) {
 		"verified":                  {0, 0, verified, "yes"},
 		"a chart is missing":        {1, 0, verified, "yes, but 1 chart could not be checked"},
 		"objects were left out":     {0, 2, verified, "yes, but the drill left out 2 objects with CRDs from elsewhere"},
-		"node labels were ignored":  {0, 0, &anyNode, "yes, but the drill ignored the node labels of 1 workload"},
+		"node labels were ignored":  {0, 0, &anyNode, "yes"},
 		"only the drill skips":      {0, 0, skipped("b.yaml", 1), "yes, but the drill skipped 1 source"},
 		"both skip":                 {1, 0, skipped("a.yaml", 3), "yes, but 1 chart could not be checked"},
 		"refused":                   {0, 0, failed(nil, "forbidden"), "no"},

@@ -46,7 +46,7 @@ func Text(w io.Writer, clusters []*try.Cluster) error {
 		if i > 0 {
 			b.WriteByte('\n')
 		}
-		fmt.Fprintf(&b, "%s\n  %s\n", c.Answer(), strings.Join(details(c), "\n  "))
+		fmt.Fprintf(&b, "%s\n%s\n", strings.Join(details(c), "\n"), c.Answer())
 	}
 	_, err := w.Write(b.Bytes())
 	return err
@@ -85,7 +85,7 @@ func Explained(w io.Writer, clusters []*try.Cluster, account try.Account) error 
 	return encode(w, map[string]any{"clusters": clusters, "files": account})
 }
 
-// details returns the lines below a verdict.
+// details returns the lines that belong to a verdict.
 func details(c *try.Cluster) []string {
 	lines := []string{"paths  " + line(c.Name()), "lint   " + linttext.Counts(c.Report)}
 	if c.Old > 0 {
