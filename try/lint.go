@@ -89,7 +89,8 @@ func (t *Trial) stopped(c checked) []manifests.Problem {
 	if c.Report == nil || c.Faults != nil {
 		return c.Faults
 	}
-	if slices.ContainsFunc(c.target.Paths, func(p string) bool { return t.awaitsValues(c.target, p) }) && c.Expanded != nil {
+	awaitsValues := func(p string) bool { return c.target.awaitsValues(t.current.FS, p) }
+	if slices.ContainsFunc(c.target.Paths, awaitsValues) && c.Expanded != nil {
 		for _, f := range c.Expanded.Faults {
 			if template, ok := errors.AsType[*helm.TemplateError](f.Err); ok && !template.Syntax {
 				return []manifests.Problem{f}
@@ -109,11 +110,11 @@ func (t *Trial) stopped(c checked) []manifests.Problem {
 
 // awaitsValues reports whether a path is a guessed chart that has empty values for its installer to set. A root hands
 // them down, so the chart that fails without them can be another one.
-func (t *Trial) awaitsValues(c target, p string) bool {
+func (c target) awaitsValues(files fs.FS, p string) bool {
 	if !slices.Contains(c.Guessed, p) || len(c.Values[p]) > 0 {
 		return false
 	}
-	content, _ := fs.ReadFile(t.current.FS, path.Join(p, "values.yaml")) // a chart may have none
+	content, _ := fs.ReadFile(files, path.Join(p, "values.yaml")) // a chart may have none
 	values, _ := helm.ParseValues("values.yaml", content)
 	return nested.Any(values, func(value any) bool { return value == nil || value == "" })
 }

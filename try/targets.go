@@ -238,7 +238,7 @@ func (t *Trial) unreadFaults(c target) (faults []manifests.Problem) {
 			Rule:   manifests.NotChecked,
 			Origin: manifests.Origin{File: u.File},
 			Fix:    "Write its manifests to a directory, and check that: refloat try --rendered DIR.",
-			Err:    t.confinement(u.Tool, files[u.Name()]),
+			Err:    confinement(t.current.FS, u.Tool, files[u.Name()]),
 		}
 		f.Message = fmt.Sprintf("Refloat does not run %s, so it has not checked %s", u.Name(), some(files[u.Name()]))
 		if u.Tool != nil && u.Tool.Command != "" {
@@ -250,10 +250,10 @@ func (t *Trial) unreadFaults(c target) (faults []manifests.Problem) {
 }
 
 // confinement returns a *manifests.Confined with the namespaces that the files of a tool deploy to; nil if those are unknown.
-func (t *Trial) confinement(tool *tools.Tool, files []string) error {
+func confinement(tree fs.FS, tool *tools.Tool, files []string) error {
 	only := &manifests.Confined{}
 	for _, name := range files {
-		content, err := fs.ReadFile(t.current.FS, name)
+		content, err := fs.ReadFile(tree, name)
 		namespaces := tool.Namespaces(content)
 		if err != nil || namespaces == nil {
 			return nil

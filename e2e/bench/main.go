@@ -31,7 +31,7 @@ func main() {
 	flag.IntVar(&s.besideRuns, "beside-runs", 6000, "finished runs beside which a cluster is rebuilt")
 	flag.IntVar(&s.rebuildsAtOnce, "rebuilds-at-once", 100, "rebuilds that are ordered at once")
 	flag.IntVar(&s.chartObjects, "chart-objects", 1200, "objects of the chart that they share")
-	flag.IntVar(&s.snapshotNights, "snapshot-nights", 6, "clusters of which a snapshot is stored; a year of them takes more than an hour")
+	flag.IntVar(&s.snapshotNights, "snapshot-nights", 6, "clusters of which a snapshot is stored; a year of them takes an hour")
 	flag.StringVar(&s.older, "older", "ed788f7", "commit of Refloat that history and atonce are compared with; empty for none")
 	flag.StringVar(&s.olderBuild, "older-build", "", "a refloat command to compare with, instead of building the older commit")
 	flag.StringVar(&s.olderSource, "older-source", "", "the checkout of that command, for its kinds")

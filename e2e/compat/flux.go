@@ -184,7 +184,7 @@ func fluxFailures(result *gitops.Result, expected Answer) map[string]string {
 		}
 	}
 	for _, w := range manifests.Lines(result.Warnings) {
-		if strings.Contains(w, "Flux will fail") {
+		if strings.Contains(w, "Flux will fail") || strings.Contains(w, "Flux refuses that") {
 			failed[cmp.Or(namedUnit.FindString(w), fluxEntry)] = w
 		}
 	}

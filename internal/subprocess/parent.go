@@ -62,7 +62,7 @@ func start(k kind, find func() (string, error)) (*process, error) {
 func environment() []string {
 	env := []string{
 		"GOMAXPROCS=1",       // it runs one call at a time
-		"GOGC=400",           // its heap is small, so the default would collect very often
+		"GOGC=250",           // its heap is small, so the default would collect very often
 		"MALLOC_ARENA_MAX=1", // with cgo, each thread would reserve 64 MiB of the limit
 	}
 	for _, name := range []string{"TZ", "ZONEINFO"} { // templates print dates in the local time zone

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 )
@@ -129,6 +130,9 @@ func encryptedFiles(objects []manifests.Object) (warnings []string) {
 func undecryptable(objects []manifests.Object) (faults []error) {
 	found, documented := make([][]ciphertext, len(objects)), map[string]bool{}
 	for i, o := range objects {
+		if o.GroupKind() == index.CRD { // its schema is large, and a run searches it anyway
+			continue
+		}
 		found[i] = ciphertexts(o)
 		// A generator makes a key of each line of an encrypted env file, also of its metadata.
 		whole := render.Sealed(o.Object) || slices.ContainsFunc(found[i], func(c ciphertext) bool {

@@ -115,7 +115,8 @@ func Render(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 		if err != nil {
 			return nil, err
 		}
-		if len(objects) == 0 && !r.skipped() {
+		// A chart or a remote base that was skipped may be all that a path has.
+		if len(objects) == 0 && !slices.ContainsFunc(r.warnings.sorted(), manifests.Problem.Unchecked) {
 			return nil, r.empty(unit)
 		}
 		named[unit] = o.PathNamespaces[p]
@@ -125,11 +126,6 @@ func Render(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	}
 	Place(all, func(o manifests.Object) string { return named[o.Origin.Unit] })
 	return r.result(all)
-}
-
-// skipped reports whether a chart or a remote base was skipped, which may be all that a path has.
-func (r *renderer) skipped() bool {
-	return slices.ContainsFunc(r.warnings.sorted(), manifests.Problem.Unchecked)
 }
 
 // result normalizes, sorts and digests the objects.

@@ -29,9 +29,11 @@ func (j *job) decode(ctx context.Context, o *outcome, second map[string]string) 
 		return err
 	}
 	o.Problems = first.Warnings
-	if o.Differs = !maps.Equal(o.Templates, second); o.Differs {
-		o.LaterObjects, err = j.objects(ctx, second, &Result{})
+	maps.DeleteFunc(second, func(name, text string) bool { return o.Templates[name] == text })
+	for name := range second {
+		o.Differing = append(o.Differing, j.where(name))
 	}
+	o.LaterObjects, err = j.objects(ctx, second, &Result{})
 	return err
 }
 
@@ -40,12 +42,14 @@ func (j *job) result(ctx context.Context, o outcome) (*Result, error) {
 	if o.err != nil {
 		return nil, o.err
 	}
+	differs := func(object manifests.Object) bool { return slices.Contains(o.Differing, object.Origin.File) }
+	laterObjects := append(slices.DeleteFunc(slices.Clone(o.Objects), differs), o.LaterObjects...)
 	result := &Result{Warnings: o.Problems, Asked: o.Asked, ReadsClock: o.Clock, Chart: o.Summary}
-	if err := j.assemble(ctx, o.Objects, o.Definitions, result); err != nil || !o.Differs {
+	if err := j.assemble(ctx, o.Objects, o.Definitions, result); err != nil || len(o.Differing) == 0 {
 		return result, err
 	}
 	second := &Result{}
-	if err := j.assemble(ctx, o.LaterObjects, o.Definitions, second); err != nil {
+	if err := j.assemble(ctx, laterObjects, o.Definitions, second); err != nil {
 		return nil, err
 	}
 	result.NonDeterministic = Differences(result.Objects[result.Definitions:], second.Objects[second.Definitions:])
@@ -171,6 +175,9 @@ func (j *job) documents(file, text string, result *Result) ([]manifests.Object, 
 	}
 	for i := range objects {
 		objects[i].Origin.Line = 0
+		if j.PostRender == nil { // only that needs the text
+			objects[i].Written = ""
+		}
 	}
 	return objects, nil
 }

@@ -7,10 +7,10 @@ import (
 	"os"
 	"reflect"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests"
@@ -29,13 +29,15 @@ type Engine struct {
 
 	// started has a func() outcome for each task that Start has begun, until Render takes it.
 	started sync.Map
+	// running counts the tasks whose templates run.
+	running atomic.Int32
 }
 
 // outcome is the parsed output of two runs of the templates, at different times. Its exported fields are an entry of the cache.
 type outcome struct {
 	output
-	// Differs is false if the second run gave the same text. LaterObjects is empty then.
-	Differs                            bool
+	// Differing has the files of the templates for which the second run gave another text, and LaterObjects their objects.
+	Differing                          []string
 	Definitions, Objects, LaterObjects []manifests.Object
 	Problems                           []manifests.Problem
 	err                                error
@@ -86,7 +88,9 @@ func (e *Engine) run(ctx context.Context, j *job, t task) (o outcome) {
 	if entries.Unmarshal(stored, &o) == nil && e.keeps(j.Chart, o) {
 		return o
 	}
-	if o = j.twice(ctx, t); o.err == nil && e.keeps(j.Chart, o) {
+	isAlone := e.running.Add(1) == 1
+	defer e.running.Add(-1)
+	if o = j.twice(ctx, t, isAlone); o.err == nil && e.keeps(j.Chart, o) {
 		if encoded, err := cbor.Marshal(o); err == nil {
 			files.Remember(key, "", encoded)
 		}
@@ -94,22 +98,22 @@ func (e *Engine) run(ctx context.Context, j *job, t task) (o outcome) {
 	return o
 }
 
-// twice runs the templates twice at the same time, and parses their output.
-func (j *job) twice(ctx context.Context, t task) (o outcome) {
+// twice runs the templates twice, and parses their output. Running both at once needs twice the memory for a large chart,
+// and saves time only if no other chart uses the cores.
+func (j *job) twice(ctx context.Context, t task, atOnce bool) (o outcome) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	again := t
 	again.Now, again.Second = t.Now.Add(later), true
-	var second output
-	var group errgroup.Group
-	group.Go(func() (err error) {
-		second, err = j.inChild(ctx, again)
-		return err
-	})
+	runAgain := sync.OnceValues(func() (output, error) { return j.inChild(ctx, again) })
+	if atOnce {
+		go func() { _, _ = runAgain() }() // the call below waits for it
+	}
 	if o.output, o.err = j.inChild(ctx, t); o.err != nil {
 		cancel()
 	}
-	if err := group.Wait(); err != nil && o.err == nil {
+	second, err := runAgain()
+	if err != nil && o.err == nil {
 		o.err = fmt.Errorf("%s cannot be rendered a second time: %w", j.Chart, err)
 	}
 	if o.err != nil {
@@ -126,7 +130,7 @@ func (e *Engine) keeps(c *chart.Chart, o outcome) bool {
 		return e.CacheDir != ""
 	}
 	byChance := c.Mentions("randInt") || c.Mentions("shuffle") // these have few results, so two runs can agree
-	return !o.Differs && !o.Clock && !byChance
+	return len(o.Differing) == 0 && !o.Clock && !byChance
 }
 
 // keyOf identifies all that templates see, apart from the time and Request.APIVersions.
