@@ -162,7 +162,7 @@ type Result struct {
 	// Handovers has an entry for each unit that Flux, Argo CD or Helm continues with, sorted by unit.
 	Handovers []Handover
 	// Digest covers only the objects if there are no units or rules besides them. Otherwise it
-	// covers units and rules too. It is empty in the mode Lint, whose objects nobody applies.
+	// covers units and rules too. Lint mode leaves it empty, because lint applies nothing.
 	Digest string
 	// Follows names the releases that Refloat rendered like, such as "Flux 2.10 with Helm 4".
 	Follows []string
