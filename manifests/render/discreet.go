@@ -41,5 +41,5 @@ func kustomizeReason(message string) string {
 	message = numbers.ReplaceAllString(message, "a line has")
 	message = defect.Mistyped(message)
 	message = cited.ReplaceAllString(message, "")
-	return strings.TrimSpace(message)
+	return strings.TrimSuffix(strings.TrimSpace(message), ":") // what followed a last colon was removed
 }

@@ -17,7 +17,7 @@ import (
 // functions replaces the engine's functions that access a cluster, a network or a clock. The engine
 // has none that read the environment or files outside the chart.
 func (o *observations) functions(now time.Time) template.FuncMap {
-	return template.FuncMap{
+	own := template.FuncMap{
 		"lookup": func(apiVersion, kind, namespace, name string) (map[string]any, error) {
 			found := map[string]any{}
 			if text, exists := o.existing[manifests.ID{Kind: kind, Namespace: namespace, Name: name}]; exists && apiVersion == "v1" {
@@ -35,6 +35,21 @@ func (o *observations) functions(now time.Time) template.FuncMap {
 			o.clock = true
 			return now
 		},
+	}
+	recordCalls(own, &o.clock, "ago", "durationRound", "date", "dateInZone", "date_in_zone", "htmlDate", "htmlDateInZone")
+	recordCalls(own, &o.chance, "randAlphaNum", "randAlpha", "randAscii", "randNumeric", "randBytes", "randInt", "shuffle", "uuidv4")
+	return own
+}
+
+// recordCalls adds functions of sprig, each of which sets a flag when a template calls it.
+func recordCalls(to template.FuncMap, called *bool, names ...string) {
+	all := sprig.GenericFuncMap()
+	for _, name := range names {
+		original := reflect.ValueOf(all[name])
+		to[name] = reflect.MakeFunc(original.Type(), func(args []reflect.Value) []reflect.Value {
+			*called = true
+			return original.Call(args)
+		}).Interface()
 	}
 }
 
@@ -58,7 +73,8 @@ type observations struct {
 	missed   []manifests.ID
 	lookups  map[string]bool
 	names    bool
-	clock    bool
+	// clock and chance are as in output.
+	clock, chance bool
 }
 
 func (o *observations) lookup(apiVersion, kind, namespace, name string) {

@@ -82,15 +82,15 @@ const later = (365+31)*24*time.Hour + time.Hour + time.Minute + time.Second
 // run returns the stored outcome of a task, or runs it.
 func (e *Engine) run(ctx context.Context, j *job, t task) (o outcome) {
 	files := chart.NewCache(e.CacheDir)
-	// The function date of templates takes the present time for a missing one, and cannot be watched. So output expires each day.
+	// Output expires each day, because with KeepsGenerated it can have dates.
 	key := fmt.Sprint(program(), t.key, j.APIVersions, j.PostRender == nil, t.Now.Format(time.DateOnly))
 	_, stored := files.Recall(key, 4*j.limits.OutputBytes)
-	if entries.Unmarshal(stored, &o) == nil && e.keeps(j.Chart, o) {
+	if entries.Unmarshal(stored, &o) == nil && e.keeps(o) {
 		return o
 	}
 	isAlone := e.running.Add(1) == 1
 	defer e.running.Add(-1)
-	if o = j.twice(ctx, t, isAlone); o.err == nil && e.keeps(j.Chart, o) {
+	if o = j.twice(ctx, t, isAlone); o.err == nil && e.keeps(o) {
 		if encoded, err := cbor.Marshal(o); err == nil {
 			files.Remember(key, "", encoded)
 		}
@@ -125,12 +125,11 @@ func (j *job) twice(ctx context.Context, t task, atOnce bool) (o outcome) {
 }
 
 // keeps reports whether an outcome may be stored, or used again.
-func (e *Engine) keeps(c *chart.Chart, o outcome) bool {
+func (e *Engine) keeps(o outcome) bool {
 	if e.CacheDir == "" || e.KeepsGenerated {
 		return e.CacheDir != ""
 	}
-	byChance := c.Mentions("randInt") || c.Mentions("shuffle") // these have few results, so two runs can agree
-	return len(o.Differing) == 0 && !o.Clock && !byChance
+	return len(o.Differing) == 0 && !o.Clock && !o.Chance // two runs can agree by chance
 }
 
 // keyOf identifies all that templates see, apart from the time and Request.APIVersions.

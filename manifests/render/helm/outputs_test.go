@@ -80,7 +80,10 @@ func TestNoStoredOutputIsStale(t *testing.T) {
 }
 
 func TestOutputThatIsNotStored(t *testing.T) {
-	for _, pipeline := range []string{"randAlphaNum 20", `now | kindOf`, "randInt 0 1"} {
+	for _, pipeline := range []string{
+		"randAlphaNum 20", `now | kindOf`, "randInt 0 1", `tpl (print "{{ rand" "Int 0 1 }}") .`, `randNumeric 1 | len`,
+		`date "2006" .Values.none`, `ago 0 | kindOf`,
+	} {
 		e := &Engine{CacheDir: t.TempDir()}
 		said(t, e, printing(t, pipeline))
 		if files, _ := os.ReadDir(e.CacheDir); len(files) > 0 {

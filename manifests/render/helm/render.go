@@ -195,8 +195,9 @@ type output struct {
 	Templates map[string]string
 	CRDs      []helmchart.CRD
 	Warnings  []string
-	Clock     bool
-	Asked     Asked
+	// Clock and Chance are true if a template called a function that may read the time, or that picks at random.
+	Clock, Chance bool
+	Asked         Asked
 	// Missed are the Secrets and ConfigMaps that lookup did not find.
 	Missed []manifests.ID
 	// Summary is a chartSummary.
@@ -250,7 +251,8 @@ func (j *job) templates(now time.Time, out *output) error {
 	if size > j.limits.OutputBytes {
 		return j.stopped(subprocess.ErrAnswer)
 	}
-	out.Warnings, out.Clock = append(out.Warnings, observed.warnings(j.Chart.String())...), observed.clock
+	out.Warnings = append(out.Warnings, observed.warnings(j.Chart.String())...)
+	out.Clock, out.Chance = observed.clock, observed.chance
 	notes := out.Templates[path.Join(c.Name(), "templates", "NOTES.txt")]
 	if out.Summary, err = json.Marshal(chartSummary{Metadata: c.Metadata, Values: own, Notes: notes}); err != nil {
 		return chart.Invalidf("%s has default values that cannot be written as JSON", j.Chart)

@@ -51,7 +51,7 @@ func (c Cache) get(digest string, limit int64) ([]byte, bool) {
 // touch marks a file as used, because Trim removes the least recently used files first.
 func touch(name string) { _ = os.Chtimes(name, time.Time{}, time.Now()) }
 
-// reference is the file that has the digest for a key, and a note.
+// reference is the file that has a checksum, the digest for a key, and a note. The checksum also covers the key.
 func (c Cache) reference(key string) string {
 	return filepath.Join(c.dir, ocidigest.FromString(key).Encoded()+".ref")
 }
@@ -59,7 +59,8 @@ func (c Cache) reference(key string) string {
 // Remember stores data under a key. It ignores errors, because a full disk must not fail a rebuild.
 func (c Cache) Remember(key, note string, data []byte) {
 	if digest := digestOf(data); c.dir != "" && c.put(digest, data) == nil {
-		_ = atomicfile.Write(c.reference(key), []byte(digest+" "+note), os.Rename)
+		entry := digest + " " + note
+		_ = atomicfile.Write(c.reference(key), []byte(digestOf([]byte(key+entry))+" "+entry), os.Rename)
 	}
 }
 
@@ -68,9 +69,10 @@ func (c Cache) Recall(key string, limit int64) (note string, data []byte) {
 	if c.dir == "" {
 		return "", nil
 	}
-	content, _ := diskcache.Read(c.reference(key), 2*longestETag)
-	digest, note, _ := strings.Cut(string(content), " ")
-	if ocidigest.Digest(digest).Validate() != nil {
+	content, _ := diskcache.Read(c.reference(key), 4*longestETag)
+	checksum, entry, _ := strings.Cut(string(content), " ")
+	digest, note, _ := strings.Cut(entry, " ")
+	if checksum != digestOf([]byte(key+entry)) || ocidigest.Digest(digest).Validate() != nil {
 		return "", nil
 	}
 	if data, _ = c.get(digest, limit); data == nil {

@@ -148,6 +148,23 @@ func TestDamagedCacheIsReplaced(t *testing.T) {
 	}
 }
 
+func TestDamagedReferenceIsIgnored(t *testing.T) {
+	c := NewCache(t.TempDir())
+	c.Remember("a", "note", []byte("of a"))
+	ofA, err := os.ReadFile(c.reference("a"))
+	if note, data := c.Recall("a", 100); err != nil || note != "note" || string(data) != "of a" {
+		t.Fatalf("the cache has %q and %q: %v", note, data, err)
+	}
+	for key, content := range map[string]string{"a": string(ofA) + "\n", "b": string(ofA)} {
+		if err := os.WriteFile(c.reference(key), []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if note, data := c.Recall(key, 100); data != nil {
+			t.Errorf("key %s has %q and %q", key, note, data)
+		}
+	}
+}
+
 func TestCacheIsLimited(t *testing.T) {
 	c := Cache{dir: t.TempDir(), most: 250}
 	old := time.Now().Add(-time.Hour)
