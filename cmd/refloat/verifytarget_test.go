@@ -62,7 +62,7 @@ func plane(t *testing.T) (client kubernetes.Interface, kubeconfig, repository st
 	must(t, err)
 	rendered, err := render.Render(t.Context(), snapshot, []string{"state"}, render.Options{})
 	must(t, err)
-	graph, err := order.Build(rendered.Objects, order.Options{Simulated: true})
+	graph, err := order.Build(rendered.Objects, order.Options{})
 	must(t, err)
 	_, err = apply.Run(t.Context(), graph, apply.Options{Config: p.Config, Simulated: true, Timeout: time.Minute})
 	must(t, err)

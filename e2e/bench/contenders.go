@@ -26,7 +26,7 @@ import (
 // because no other contender does it.
 func applyRefloat(ctx context.Context, p *testenv.Plane, objects []manifests.Object) (time.Duration, error) {
 	started := time.Now()
-	g, err := order.Build(objects, order.Options{Simulated: true})
+	g, err := order.Build(objects, order.Options{})
 	if err != nil {
 		return 0, err
 	}
@@ -68,7 +68,7 @@ func applyBare(ctx context.Context, p *testenv.Plane, objects []manifests.Object
 			defined = append(defined, kinds.Announce(o.Unstructured)...)
 		}
 	}
-	g, err := order.Build(objects, order.Options{Simulated: true})
+	g, err := order.Build(objects, order.Options{})
 	if err != nil {
 		return 0, err
 	}

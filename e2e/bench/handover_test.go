@@ -222,7 +222,7 @@ func rebuilt(t *testing.T, snapshot *git.Snapshot, path string, options gitops.O
 	if err != nil {
 		t.Fatal(err)
 	}
-	graph, err := order.Build(state.Objects, order.Options{Simulated: true, Units: state.Units})
+	graph, err := order.Build(state.Objects, order.Options{Units: state.Units})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,7 +30,7 @@ func benchLoss(ctx context.Context, out io.Writer, s settings) (err error) {
 	}
 	defer func() { err = errors.Join(err, p.Stop(context.WithoutCancel(ctx))) }()
 	all := testenv.Mixed(lossObjects, "loss")
-	g, err := order.Build(all, order.Options{Simulated: true})
+	g, err := order.Build(all, order.Options{})
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func benchLoss(ctx context.Context, out io.Writer, s settings) (err error) {
 	for i := range unknown {
 		unknown[i].Rules = &manifests.Rules{Manager: "manual"}
 	}
-	if g, err = order.Build(unknown, order.Options{Simulated: true, ExistingNamespace: func(string) bool { return true }}); err != nil {
+	if g, err = order.Build(unknown, order.Options{ExistingNamespace: func(string) bool { return true }}); err != nil {
 		return err
 	}
 	if _, err := apply.Run(ctx, g, apply.Options{Config: p.Config, Simulated: true}); err != nil {

@@ -131,7 +131,7 @@ func onNewCluster(ctx context.Context, objects []manifests.Object, do func(loss.
 		return err
 	}
 	defer func() { err = errors.Join(err, p.Stop(context.WithoutCancel(ctx))) }()
-	g, err := order.Build(objects, order.Options{Simulated: true})
+	g, err := order.Build(objects, order.Options{})
 	if err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ import (
 
 func build(t *testing.T, objects []manifests.Object) *order.Graph {
 	t.Helper()
-	g, err := order.Build(objects, order.Options{Simulated: true})
+	g, err := order.Build(objects, order.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -139,5 +139,36 @@ func TestRunContinuesWithoutWritingTwice(t *testing.T) {
 		if o.Attempts != wantAttempts || o.Adopted != before[o.ID] || o.Status != health.Healthy {
 			t.Errorf("%s: %d attempts, adopted %v, %s; want %d attempts, adopted %v", o.ID, o.Attempts, o.Adopted, o.Status, wantAttempts, before[o.ID])
 		}
+	}
+}
+
+// A simulated cluster gets the order of a real one. Only the webhook, which could not answer there, comes last.
+func TestWebhookOnASimulatedClusterComesLast(t *testing.T) {
+	hook := testenv.Object(map[string]any{
+		"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration",
+		"metadata": map[string]any{"name": "simulated"},
+		"webhooks": []any{map[string]any{
+			"name": "simulated.testenv.dev", "sideEffects": "None", "admissionReviewVersions": []any{"v1"},
+			"clientConfig":      map[string]any{"service": map[string]any{"namespace": "default", "name": "simulated"}},
+			"namespaceSelector": map[string]any{"matchLabels": map[string]any{"kubernetes.io/metadata.name": "guarded"}},
+			"rules": []any{map[string]any{
+				"apiGroups": []any{""}, "apiVersions": []any{"v1"}, "operations": []any{"CREATE"}, "resources": []any{"configmaps"},
+			}},
+		}},
+	})
+	guarded := testenv.ConfigMap("guarded", "settings", "x")
+	guarded.SetAnnotations(map[string]string{
+		"config.kubernetes.io/depends-on": "admissionregistration.k8s.io/ValidatingWebhookConfiguration/simulated",
+	})
+	r, err := apply.Run(t.Context(), build(t, []manifests.Object{testenv.Namespace("guarded"), hook, guarded}), options())
+	if err != nil {
+		t.Fatal(err)
+	}
+	applied := map[string]time.Time{}
+	for _, o := range r.Objects {
+		applied[o.ID.Name] = o.AppliedAt
+	}
+	if !applied["simulated"].After(applied["settings"]) {
+		t.Errorf("the objects were applied at %v", applied)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
 	"github.com/refloat-dev/refloat/manifests/health/unpulled"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
@@ -322,11 +323,12 @@ func (t *tracker) allowReboots() {
 	}
 }
 
-// postpone reports whether an object is applied last, as on a simulated cluster: a webhook or an
-// APIService whose backend lacks its image would make the API server refuse other objects.
+// postpone reports whether an object is applied last: a webhook or an APIService whose backend is simulated or
+// lacks its image would make the API server refuse other objects. All others keep the order of a real cluster.
 func (t *tracker) postpone(i int) bool {
 	it := &t.items[i]
-	if t.last || it.attempts > 0 || !t.unpulled.Blocks(i) {
+	unanswered := t.unpulled.Blocks(i) || t.Simulated && callsBackend(t.objects[i])
+	if t.last || it.attempts > 0 || !unanswered {
 		return false
 	}
 	it.postponed = true
@@ -334,6 +336,11 @@ func (t *tracker) postpone(i int) bool {
 	t.sched.observe(i, order.Applied)
 	t.sched.observe(i, order.Ready)
 	return true
+}
+
+func callsBackend(object manifests.Object) bool {
+	kind := object.GroupKind()
+	return kind == index.MutatingWebhooks || kind == index.ValidatingWebhooks || kind == index.APIService
 }
 
 // queuePostponed queues the postponed objects after all others are done. It reports whether there

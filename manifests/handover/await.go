@@ -265,7 +265,7 @@ type Unproven struct {
 func (p Plan) Unproven(ctx context.Context, config *rest.Config) (Unproven, error) {
 	subjects := p.subjects()
 	switch {
-	case p.Rendering == nil, p.Order.Simulated, len(subjects) == 0:
+	case p.Rendering == nil, p.Simulated, len(subjects) == 0:
 		return Unproven{}, nil
 	case p.Suspended:
 		return Unproven{Reason: toolOf(subjects[0].id) + " is suspended"}, nil

@@ -110,7 +110,7 @@ func TestLeftToArgoCD(t *testing.T) {
 		"hooks of a requested sync": {
 			replace: []string{"randAlphaNum 16", "1", "  ignoreDifferences: []", "operation: {sync: {}}"}, left: true,
 		},
-		"a simulated cluster":     {change: func(p *Plan) { p.Order.Simulated = true }},
+		"a simulated cluster":     {change: func(p *Plan) { p.Simulated = true }},
 		"Argo CD is suspended":    {change: func(p *Plan) { p.Suspended = true }},
 		"the sources may be down": {change: func(p *Plan) { p.ApplyAll = true }},
 		"a drill":                 {change: func(p *Plan) { p.Rendering = nil }},

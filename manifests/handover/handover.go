@@ -31,8 +31,10 @@ import (
 type Plan struct {
 	// Objects are what the run applies.
 	Objects []manifests.Object
-	// Order has their units, and tells whether the cluster is simulated. No tool runs on such a cluster.
+	// Order has their units.
 	Order order.Options
+	// Simulated is true if the cluster runs no containers, and so no tool.
+	Simulated bool
 	// Rendering is what the tools find in the repository, without the changes of a run. Nil hands nothing over. That
 	// is right for a drill, because the records would contain the credentials that it removes.
 	Rendering *gitops.Result
@@ -143,7 +145,7 @@ func (p Plan) graph() (*order.Graph, error) {
 	return p.leaveToArgoCD(objects)
 }
 
-func (p Plan) toolsRun() bool { return p.Rendering != nil && !p.Order.Simulated && !p.Suspended }
+func (p Plan) toolsRun() bool { return p.Rendering != nil && !p.Simulated && !p.Suspended }
 
 func (p Plan) handovers() []gitops.Handover {
 	if p.Rendering == nil {

@@ -38,6 +38,8 @@ type Controller struct {
 	// InitializesNodes is true if nodes wait for it. As an add-on of the cluster path it then runs in a drill, if
 	// it leaves the real cluster alone.
 	InitializesNodes bool `json:"initializesNodes"`
+	// PodNetwork is true if it gives pods their network, or installs what does.
+	PodNetwork bool `json:"podNetwork"`
 
 	// UsesNodeNetwork is true if it has hostNetwork only to serve its own cluster, so that a drill can run it.
 	UsesNodeNetwork bool `json:"usesNodeNetwork"`

@@ -164,7 +164,7 @@ func TestRealCluster(t *testing.T) {
 		testenv.ConfigMap("real", "edited", "one"), testenv.ConfigMap("real", "noted", "one"),
 		testenv.ConfigMap("real", "drifted", "one"), testenv.ConfigMap("real", "labeled", "one"), testenv.ConfigMap("real", "newer", "one"),
 		testenv.ConfigMap("real", "authority", "one"), createdOnly(testenv.ConfigMap("real", "tuned", "one")), createdOnly(testenv.ConfigMap("real", "as-made", "one")), testenv.Object(object(t, `{apiVersion: v1, kind: Secret, metadata: {namespace: real, name: argocd-secret}, type: Opaque}`).Object))
-	g, err := order.Build(objects, order.Options{Simulated: true})
+	g, err := order.Build(objects, order.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -47,7 +47,7 @@ func inGit(t *testing.T, texts ...string) []manifests.Object {
 	for _, text := range texts {
 		objects = append(objects, testenv.Object(object(t, text).Object))
 	}
-	g, err := order.Build(objects, order.Options{Simulated: true})
+	g, err := order.Build(objects, order.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

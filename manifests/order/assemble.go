@@ -4,32 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-
-	"github.com/refloat-dev/refloat/internal/text"
 )
-
-// simulatedLast orders webhook configurations and aggregated APIs after all other objects,
-// because nothing on a simulated cluster responds to their requests.
-func (g *draft) simulatedLast() {
-	var rest, last []int
-	for i := range g.items {
-		if g.late[i] {
-			last = append(last, i)
-		} else {
-			rest = append(rest, i)
-		}
-	}
-	if len(rest) == 0 || len(last) == 0 {
-		return
-	}
-	done := g.barrier(text.Count(len(rest), "other object"))
-	for _, i := range rest {
-		g.need(done, i, Ready, Inferred, "before webhooks and APIServices")
-	}
-	for _, i := range last {
-		g.need(i, done, Ready, Inferred, "no backend on a simulated cluster")
-	}
-}
 
 // finish computes the levels and sets the final order of the nodes.
 func (g *draft) finish(s *set) *Graph {

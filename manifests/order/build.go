@@ -8,9 +8,6 @@ import (
 
 // Options of Build.
 type Options struct {
-	// Simulated is true if the target cluster runs no containers. Webhook configurations and
-	// APIServices are then applied last, and nothing waits for them.
-	Simulated bool
 	// Partial is true if a backend may never run, as in apply.Options. No webhook configuration then comes
 	// before its backend, because it would reject objects for good.
 	Partial bool
@@ -54,7 +51,7 @@ func Inspect(objects []manifests.Object, o Options) (*Graph, manifests.Problems)
 	}
 	s, problems := newSet(objects, known)
 	problems = append(problems, s.check(o)...)
-	g := newDraft(s, o.Simulated)
+	g := &draft{items: s.Items, intercepted: map[int][]int{}, warnings: s.warnings}
 	hard(s, g)
 	declared := declare(s, g)
 	problems = append(problems, dependsOn(s, g)...)
@@ -67,9 +64,7 @@ func Inspect(objects []manifests.Object, o Options) (*Graph, manifests.Problems)
 	declared.lateCRDs(o)
 	declared.handedLast()
 	(&settler{draft: g, declared: declared}).settle()
-	if o.Simulated {
-		g.simulatedLast()
-	} else if !o.Partial {
+	if !o.Partial {
 		webhooksFirst(s, g)
 	}
 	return g.finish(s), problems

@@ -40,7 +40,7 @@ func declare(s *set, g *draft) *declaredOrder {
 // string if neither waves nor units do.
 func (o *declaredOrder) whyBefore(first, second int) string {
 	n := len(o.Items)
-	if first >= n || second >= n || o.graph.late[first] {
+	if first >= n || second >= n {
 		return ""
 	}
 	one, other := o.unit[first], o.unit[second]
@@ -60,9 +60,6 @@ func (o *declaredOrder) declaredWaves() {
 	o.pullForward()
 	places := map[string]map[place][]int{}
 	for i := range o.Items {
-		if o.graph.late[i] {
-			continue
-		}
 		unit := o.unit[i]
 		if places[unit] == nil {
 			places[unit] = map[place][]int{}
@@ -104,7 +101,7 @@ func (o *declaredOrder) readPlaces() {
 func (o *declaredOrder) moveFirst() {
 	earliest := map[string]place{}
 	for i, it := range o.Items {
-		if p, ok := earliest[it.Origin.Unit]; !o.graph.late[i] && (!ok || o.place[i].compare(p) < 0) {
+		if p, ok := earliest[it.Origin.Unit]; !ok || o.place[i].compare(p) < 0 {
 			earliest[it.Origin.Unit] = o.place[i]
 		}
 	}
@@ -124,7 +121,7 @@ func (o *declaredOrder) pullForward() {
 	declared, by := slices.Clone(o.place), map[int]int{}
 	var queue []int
 	for i := range o.Items {
-		if len(needs[i]) > 0 && !o.graph.late[i] {
+		if len(needs[i]) > 0 {
 			queue = append(queue, i)
 		}
 	}
@@ -212,7 +209,7 @@ func (o *declaredOrder) declaredUnits() {
 			continue
 		}
 		definition, handed := o.Position(u.Definition)
-		handed = handed && !o.graph.late[definition] && len(members[u.Name]) > 0
+		handed = handed && len(members[u.Name]) > 0
 		if handed && o.Items[definition].Origin.Unit == u.Name {
 			o.whole = append(o.whole, definition)
 			handed = false
@@ -233,7 +230,7 @@ func (o *declaredOrder) declaredUnits() {
 // apply their objects a second time.
 func (o *declaredOrder) innerFirst(definition int, members []int, definitions map[int]bool) {
 	for _, i := range members {
-		if _, inner := definitions[i]; inner && !o.graph.late[i] {
+		if _, inner := definitions[i]; inner {
 			o.graph.handOver(definition, i, Applied, nesting, "inner handover")
 		}
 	}
@@ -253,9 +250,7 @@ func (o *declaredOrder) begin(u manifests.Unit, objects []int, done map[string]i
 		}
 	}
 	for _, i := range objects {
-		if !o.graph.late[i] {
-			o.graph.need(i, start, Ready, Declared, reason)
-		}
+		o.graph.need(i, start, Ready, Declared, reason)
 	}
 	return start
 }
@@ -280,22 +275,17 @@ func (o *declaredOrder) end(u manifests.Unit, start int, members []int, definiti
 			g = Ready // a hook must finish its work
 		}
 		delegated, inner := definitions[i]
-		if o.graph.late[i] || inner && (g == Applied || !delegated) {
+		if inner && (g == Applied || !delegated) {
 			continue
 		}
 		o.counted[i] = true
 		o.graph.need(done, i, g, Declared, "part of "+u.Name)
 	}
 	for _, id := range u.Ready.Objects {
-		i, ok := o.Position(id)
-		switch {
-		case !ok:
-			o.graph.warn("%s: the health check of %s is ignored, because the object is not in the repository", whereUnit(u), id)
-		case o.graph.late[i]:
-			o.graph.warn("%s: the health check of %s is ignored, because the object is applied last on a simulated cluster",
-				whereUnit(u), o.graph.name(i))
-		default:
+		if i, ok := o.Position(id); ok {
 			o.graph.need(done, i, Ready, Declared, "health check of "+u.Name)
+		} else {
+			o.graph.warn("%s: the health check of %s is ignored, because the object is not in the repository", whereUnit(u), id)
 		}
 	}
 	return done
@@ -312,7 +302,7 @@ func (o *declaredOrder) handedLast() {
 	behind := manifests.Reachable(o.whole, func(n int) []int { return after[n] })
 	var rest []int
 	for i := range o.Items {
-		if !behind[i] && !o.graph.late[i] {
+		if !behind[i] {
 			rest = append(rest, i)
 		}
 	}

@@ -14,8 +14,7 @@ const dependsOnAnnotation = "config.kubernetes.io/depends-on"
 const maxReferences = 1000
 
 // dependsOn adds the dependencies from annotations. Each must be valid and refer to an object
-// of the set. If the dependency never becomes ready on a simulated cluster, it is dropped with
-// a warning.
+// of the set.
 func dependsOn(s *set, g *draft) manifests.Problems {
 	var faults manifests.Problems
 	for i, it := range s.Items {
@@ -55,8 +54,6 @@ func dependOn(s *set, g *draft, i int, reference string) error {
 		return fmt.Errorf("%s not found in the repository", id)
 	case dep == i:
 		return errors.New("an object cannot depend on itself")
-	case g.late[dep]:
-		g.warn("%s does not wait for %s, which is applied last on a simulated cluster", g.name(i), g.because(dep, "depends-on annotation"))
 	default:
 		g.need(i, dep, Ready, Declared, "depends-on annotation")
 	}

@@ -38,10 +38,7 @@ type link struct {
 
 // draft is a graph under construction. Its first nodes are the items, and the others are barriers.
 type draft struct {
-	items     []*index.Item
-	simulated bool
-	// late items are applied last. Only objects of the kinds that they serve wait for them.
-	late     []bool
+	items    []*index.Item
 	barriers []string
 	strong   []link
 	soft     []link
@@ -52,16 +49,6 @@ type draft struct {
 	warnings  []string
 	deadlocks []manifests.Problem
 	refusals  []RefusedCRD
-}
-
-func newDraft(s *set, simulated bool) *draft {
-	g := &draft{items: s.Items, simulated: simulated, intercepted: map[int][]int{}, warnings: s.warnings}
-	for _, it := range s.Items {
-		callsBackend := it.Is(index.MutatingWebhooks) || it.Is(index.ValidatingWebhooks) || it.Is(index.APIService)
-		aggregated := s.Aggregated[it.GVK.GroupVersion()] != nil
-		g.late = append(g.late, simulated && (callsBackend || aggregated))
-	}
-	return g
 }
 
 func (g *draft) barrier(description string) int {
@@ -84,7 +71,7 @@ func (g *draft) need(to, from int, gate Gate, kind EdgeKind, reason string) {
 
 // prefer adds a soft edge. It ignores a missing object (-1) and the object itself.
 func (g *draft) prefer(to, from int, gate Gate, st strength, reason string) {
-	if from < 0 || from == to || g.late[from] {
+	if from < 0 || from == to {
 		return
 	}
 	g.soft = append(g.soft, link{from: from, to: to, gate: gate, kind: Inferred, reason: reason, strength: st})
@@ -107,10 +94,6 @@ func (g *draft) join(to, from []int, gate Gate, st strength, description, reason
 				g.prefer(t, f, gate, st, reason)
 			}
 		}
-		return
-	}
-	from = slices.DeleteFunc(slices.Clone(from), func(f int) bool { return g.late[f] })
-	if len(from) == 0 {
 		return
 	}
 	j := joined{middle: g.barrier(description), to: to, from: from, gate: gate, strength: st, description: description, reason: reason}

@@ -79,6 +79,11 @@ func TestEdges(t *testing.T) {
 				"Owned.constraints.gatekeeper.sh all after ConstraintTemplate.templates.gatekeeper.sh owned: CRD created by an operator (Hard Ready)",
 			},
 		},
+		"permissions for all accounts of a namespace": { // Argo Rollouts 1.10.1 exits without them
+			objects: docs(deployment("app", "{}"), cluster("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "all")+
+				"roleRef: {kind: ClusterRole, name: view}\nsubjects: [{kind: Group, name: 'system:serviceaccounts:default'}]"),
+			edges: []string{"Deployment.apps default/app after ClusterRoleBinding.rbac.authorization.k8s.io all: permissions (Inferred Applied)"},
+		},
 		"service account and its permissions before the workload": {
 			objects: docs(
 				deployment("app", "{serviceAccountName: robot}"),
@@ -273,16 +278,6 @@ spec: {volumes: [{name: v, secret: {secretName: s}}]}`, meta("v1", "Secret", "s"
 				"APIService.apiregistration.k8s.io v1.wardle.example.com after Deployment.apps default/hook: backend of Service default/hook (Inferred Ready)",
 				"APIService.apiregistration.k8s.io v1.wardle.example.com after Service default/hook: backend Service (Inferred Applied)",
 				"Flunder.wardle.example.com default/f after APIService.apiregistration.k8s.io v1.wardle.example.com: aggregated API (Hard Ready)",
-			},
-		},
-		"simulated: webhooks and aggregated APIs last": {
-			options: order.Options{Simulated: true},
-			objects: docs(webhook("MutatingWebhookConfiguration", "Fail", pods, ""), service, deployment("hook", "{}"), deployment("app", "{}")),
-			edges: []string{
-				"MutatingWebhookConfiguration.admissionregistration.k8s.io hook after [3 other objects]: no backend on a simulated cluster (Inferred Ready)",
-				"[3 other objects] after Deployment.apps default/app: before webhooks and APIServices (Inferred Ready)",
-				"[3 other objects] after Deployment.apps default/hook: before webhooks and APIServices (Inferred Ready)",
-				"[3 other objects] after Service default/hook: before webhooks and APIServices (Inferred Ready)",
 			},
 		},
 	}

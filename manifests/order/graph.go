@@ -23,7 +23,7 @@ const (
 	// Served opens when a CustomResourceDefinition is established and the API server serves its
 	// kind.
 	Served Gate = "Served"
-	// Ready opens when the object is healthy, or not provable on a simulated cluster. For a
+	// Ready opens when the object is healthy, or not provable. For a
 	// barrier, it opens when all its needs are met.
 	Ready Gate = "Ready"
 )

@@ -19,10 +19,6 @@ func hard(s *set, g *draft) {
 func definedBy(s *set, g *draft, i int, gk schema.GroupKind) {
 	if d, ok := s.Definition(gk); ok && d.Generated {
 		g.need(i, d.By.At, Ready, Hard, "CRD created by an operator")
-		if g.simulated {
-			g.warn("%s cannot be applied on a simulated cluster, because the operator that creates its CRD from %s does not run there",
-				g.name(i), g.name(d.By.At))
-		}
 		return
 	}
 	if d, ok := s.Definition(gk); ok && d.By.At != i {
@@ -31,9 +27,5 @@ func definedBy(s *set, g *draft, i int, gk schema.GroupKind) {
 	}
 	if api := s.Aggregated[s.Items[i].GVK.GroupVersion()]; api != nil && s.Resource(gk) == "" {
 		g.need(i, api.At, Ready, Hard, "aggregated API")
-		if g.simulated {
-			g.warn("%s cannot be applied on a simulated cluster, because the backend of %s does not run there",
-				g.name(i), api.Where())
-		}
 	}
 }

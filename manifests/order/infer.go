@@ -33,11 +33,9 @@ func infer(s *set, g *draft, declared *declaredOrder) {
 	namespaceLimits(s, g)
 	admissionPolicies(s, g)
 	enginePolicies(s, g)
-	if !g.simulated {
-		backends(s, g)
-		conversions(s, g)
-		interceptions(s, g)
-	}
+	backends(s, g)
+	conversions(s, g)
+	interceptions(s, g)
 }
 
 // described makes objects wait for those that the file of a product names.

@@ -22,9 +22,17 @@ func enablesNodes(w *index.Workload) bool {
 	if !nested.Bool(w.Pod, "hostNetwork") || w.ID.Group != "apps" {
 		return false
 	}
-	directories := kinds.Path("volumes.hostPath.path").Strings(w.Pod)
-	isAgent := len(directories) > 0 && !slices.ContainsFunc(directories, func(dir string) bool { return strings.Contains(dir, "/cni") })
+	isAgent := len(hostPaths.Strings(w.Pod)) > 0 && !installsNetwork(w)
 	return tolerates(w, uninitialized) || !isAgent && (tolerates(w, corev1.TaintNodeNotReady) || tolerates(w, ""))
+}
+
+const hostPaths kinds.Path = "volumes.hostPath.path"
+
+// installsNetwork reports whether a workload writes a network plugin to its nodes, or is a known one.
+func installsNetwork(w *index.Workload) bool {
+	isKnown := func(c *kinds.Controller) bool { return c.PodNetwork && c.RunsIn(w.Unstructured) }
+	hasPlugins := func(dir string) bool { return strings.Contains(dir, "/cni") }
+	return slices.ContainsFunc(hostPaths.Strings(w.Pod), hasPlugins) || slices.ContainsFunc(kinds.Controllers(), isKnown)
 }
 
 // tolerates reports whether the pods name a taint that keeps them from being scheduled. The empty key stands for all.
@@ -59,7 +67,11 @@ func (o *declaredOrder) lateNetwork(out [][]int) {
 			return needs(w, first) && startsPods(w.Item) && o.whyBefore(w.At, first.At) != "" && o.graph.awaits(first.At, w.At, out)
 		})
 	}
-	for _, alike := range text.Group(o.forNodes, func(w *index.Workload) bool { return tolerates(w, uninitialized) }) {
+	// Many agents tolerate all taints. They may come first, but that is too little for a finding.
+	likely := slices.DeleteFunc(slices.Clone(o.forNodes), func(w *index.Workload) bool {
+		return !installsNetwork(w) && !tolerates(w, uninitialized) && !tolerates(w, corev1.TaintNodeNotReady)
+	})
+	for _, alike := range text.Group(likely, func(w *index.Workload) bool { return tolerates(w, uninitialized) }) {
 		if slices.ContainsFunc(alike, func(w *index.Workload) bool { return awaitedBy(w) < 0 }) {
 			continue
 		}

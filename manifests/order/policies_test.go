@@ -42,17 +42,15 @@ func TestPolicyEngineComesFirst(t *testing.T) {
 			{match: {any: [{resources: {kinds: [v1/Namespace]}}]}}, {match: {resources: {kinds: [Pod]}}}]}}`,
 	)
 	known := order.Kinds(map[schema.GroupKind]bool{{Group: "kyverno.io", Kind: "ClusterPolicy"}: false})
-	for _, simulated := range []bool{false, true} {
-		g := build(t, text, order.Options{KnownKind: known, Simulated: simulated})
-		got := slices.DeleteFunc(edges(g), func(e string) bool { return !strings.Contains(e, "policy") })
-		want := []string{
-			"ClusterPolicy.kyverno.io defaults after Deployment.apps kyverno/engine: its policy engine (Inferred Ready)",
-			"Deployment.apps tenant/web after ClusterPolicy.kyverno.io defaults: policy (Inferred Ready)",
-			"Namespace tenant after ClusterPolicy.kyverno.io defaults: policy (Inferred Ready)",
-		}
-		if !slices.Equal(got, want) || len(g.Warnings) > 0 {
-			t.Errorf("simulated %t: the edges are %q and the warnings %q", simulated, got, g.Warnings)
-		}
+	g := build(t, text, order.Options{KnownKind: known})
+	got := slices.DeleteFunc(edges(g), func(e string) bool { return !strings.Contains(e, "policy") })
+	want := []string{
+		"ClusterPolicy.kyverno.io defaults after Deployment.apps kyverno/engine: its policy engine (Inferred Ready)",
+		"Deployment.apps tenant/web after ClusterPolicy.kyverno.io defaults: policy (Inferred Ready)",
+		"Namespace tenant after ClusterPolicy.kyverno.io defaults: policy (Inferred Ready)",
+	}
+	if !slices.Equal(got, want) || len(g.Warnings) > 0 {
+		t.Errorf("the edges are %q and the warnings %q", got, g.Warnings)
 	}
 }
 

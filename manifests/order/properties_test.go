@@ -121,12 +121,12 @@ func TestMixedSourcesOfOrder(t *testing.T) {
 	for seed := range uint64(200) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		objects := mixed(r, 5+r.IntN(40))
-		g, err := order.Build(objects, order.Options{Simulated: seed%2 == 0})
+		g, err := order.Build(objects, order.Options{Partial: seed%2 == 0})
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
 		checkShape(t, seed, g, len(objects))
-		again, err := order.Build(shuffled(r, objects), order.Options{Simulated: seed%2 == 0})
+		again, err := order.Build(shuffled(r, objects), order.Options{Partial: seed%2 == 0})
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}

@@ -75,12 +75,7 @@ func installedKinds(s *set, g *draft, declared *declaredOrder, o Options) {
 			sharedGroup(s, g, declared, i, by)
 		}
 		g.prefer(i, by, gate, reference, "installs the CRD")
-		switch {
-		case s.OfKind(gk)[0] != it:
-		case g.simulated:
-			g.warn("%s cannot be applied on a simulated cluster, because %s does not install its CRD there",
-				s.sample(positions(s.OfKind(gk))), g.name(by))
-		default:
+		if s.OfKind(gk)[0] == it {
 			g.warn("the CRD for %s is not in the repository; Refloat expects %s to install it", kindName(gk), g.name(by))
 		}
 	}

@@ -80,15 +80,6 @@ func TestContradictions(t *testing.T) {
 				"Deployment.apps default/c": 3,
 			},
 		},
-		"simulated: no object waits for a webhook": {
-			options: order.Options{Simulated: true},
-			objects: docs(
-				"apiVersion: admissionregistration.k8s.io/v1\nkind: ValidatingWebhookConfiguration\nmetadata: {name: v, annotations: {"+wave+": '-1'}}",
-				annotated("a", dependsOn, "admissionregistration.k8s.io/ValidatingWebhookConfiguration/v"), meta("v1", "Secret", "s")),
-			levels: map[string]int{"ConfigMap default/a": 1, "Secret default/s": 1, "ValidatingWebhookConfiguration.admissionregistration.k8s.io v": 2},
-			warnings: []string{"ConfigMap default/a (f.yaml:2) does not wait for ValidatingWebhookConfiguration.admissionregistration.k8s.io v (depends-on annotation, f.yaml:1), " +
-				"which is applied last on a simulated cluster"},
-		},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {

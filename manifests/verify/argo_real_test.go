@@ -65,7 +65,7 @@ func TestARepositoryForArgoCD(t *testing.T) {
 	if len(state.Skipped) != 0 || len(state.Objects) != 4+3+1+3+3 {
 		t.Fatalf("%d objects, skipped %v", len(state.Objects), state.Skipped)
 	}
-	g, err := order.Build(state.Objects, order.Options{Simulated: true, Units: state.Units})
+	g, err := order.Build(state.Objects, order.Options{Units: state.Units})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -46,7 +46,7 @@ func client(t *testing.T) dynamic.Interface {
 
 func applied(t *testing.T, objects []manifests.Object) {
 	t.Helper()
-	g, err := order.Build(objects, order.Options{Simulated: true})
+	g, err := order.Build(objects, order.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -306,7 +306,7 @@ func remake(t *testing.T, objects []manifests.Object, id string) {
 				metav1.DeleteOptions{PropagationPolicy: &foreground})
 		}
 	}
-	g, err := order.Build(objects, order.Options{Simulated: true})
+	g, err := order.Build(objects, order.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

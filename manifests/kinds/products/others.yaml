@@ -7,6 +7,9 @@ controllers:
   - name: an agent of the node
     images: [node-exporter, kube-proxy, "*node-cache", flannel, "antrea-*", "multus-cni"]
     usesNodeNetwork: true
+  - name: a pod network
+    images: [cilium/cilium, calico/node, tigera/operator, flannel, "antrea-*", kube-router, kube-ovn, kindnetd, weave-kube, amazon-k8s-cni]
+    podNetwork: true
   - name: SPIFFE CSI driver
     images: [spiffe-csi-driver]
     drill: Run
