@@ -188,6 +188,8 @@ type Facts struct {
 
 	// Servers are the paths of the addresses that must answer before an object becomes ready.
 	Servers []Path `json:"servers"`
+	// BackupServers are the paths of the addresses at which an object keeps backups.
+	BackupServers []Path `json:"backupServers"`
 	// PodTemplates are the paths of the pod templates. * is each element of a list or map.
 	PodTemplates []Path `json:"podTemplates"`
 	// NoPods is true if an object causes no pods in its namespace. Lint assumes that other custom resources do.

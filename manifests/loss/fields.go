@@ -1,6 +1,8 @@
 package loss
 
 import (
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -103,13 +105,13 @@ var passing = []string{
 
 // handMade returns the manual changes of an object that will be recreated. It skips nodes,
 // which are replaced with the cluster, and short-lived objects.
-func handMade(l *verify.Live) []Field {
+func (c *Contents) handMade(l *verify.Live) []Field {
 	owned := l.Class == verify.Derived && len(l.Owners) > 0
 	if l.Class != verify.System && l.Class != verify.Expected && !owned && l.Reason != verify.Altered ||
 		shortLived.Has(l.ID.GroupKind().String()) {
 		return nil
 	}
-	out := unrecorded(l)
+	out := unrecorded(l, c.Manifests)
 	for _, f := range l.ManualFields() {
 		if brought(l) && installs(f.By) || slices.Contains(passing, f.Path) || ofThisCluster(f.Path) {
 			continue
@@ -120,19 +122,38 @@ func handMade(l *verify.Live) []Field {
 }
 
 // unrecorded returns the changed fields of a namespace's default ServiceAccount. Kubernetes
-// creates it with only a name, and the API server keeps no managedFields for such an object.
-func unrecorded(l *verify.Live) []Field {
+// creates it with only a name, and the API server keeps no managedFields for such an object. So a field
+// counts as that of a policy if one for ServiceAccounts names it.
+func unrecorded(l *verify.Live, inGit []manifests.Object) []Field {
 	if l.Reason != verify.BornWithNamespace || l.ID.Kind != "ServiceAccount" || l.Object == nil || len(l.Writers) > 0 {
 		return nil
 	}
 	var out []Field
 	accountFields := [][]string{{"automountServiceAccountToken"}, {"imagePullSecrets"}, {"metadata", "annotations"}, {"metadata", "labels"}}
 	for _, path := range accountFields {
-		if _, set, _ := unstructured.NestedFieldNoCopy(l.Object.Object, path...); set {
+		value, set, _ := unstructured.NestedFieldNoCopy(l.Object.Object, path...)
+		names := path[len(path)-1:]
+		if keys, isMap := value.(map[string]any); isMap {
+			names = slices.Collect(maps.Keys(keys))
+		}
+		if set && !slices.ContainsFunc(inGit, func(o manifests.Object) bool { return admitsAccounts(o) && namesAll(o, names) }) {
 			out = append(out, Field{Path: strings.Join(path, ".")})
 		}
 	}
 	return out
+}
+
+// admitsAccounts reports whether an object is the policy of an engine such as Kyverno, and names ServiceAccounts.
+func admitsAccounts(policy manifests.Object) bool {
+	isAccount := func(name string) bool { return strings.HasSuffix(name, "ServiceAccount") || name == "serviceaccounts" }
+	return slices.ContainsFunc(kinds.Of(policy.GroupKind()).Admits, func(at kinds.Path) bool {
+		return slices.ContainsFunc(at.Strings(policy.Object), isAccount)
+	})
+}
+
+func namesAll(policy manifests.Object, names []string) bool {
+	spec := fmt.Sprint(policy.Object["spec"])
+	return !slices.ContainsFunc(names, func(name string) bool { return !strings.Contains(spec, name) })
 }
 
 // shortLived kinds are replaced all the time.

@@ -142,7 +142,7 @@ func (j *judge) object(l *verify.Live) Item {
 	if item.Class == Lost || l.Class == verify.Rendered || slices.Contains(j.Kept, l.ID) {
 		return item
 	}
-	if fields := handMade(l); len(fields) > 0 && !l.Deleting {
+	if fields := j.handMade(l); len(fields) > 0 && !l.Deleting {
 		// The object is recreated without the manual changes.
 		item.What, item.Fields, item.By = Fields, fields, lastOf(fields)
 		item.Class, item.Reason = j.orDisposable(l, "changed by hand; "+comesBack(l.Class)+" without the changes")

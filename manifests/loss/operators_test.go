@@ -84,3 +84,22 @@ func TestBackupsBehindTheOwnIngress(t *testing.T) {
 		}
 	}
 }
+
+// The objects are as Kyverno 1.19.1 writes them. What it adds to a default ServiceAccount has no field manager.
+func TestWhatKyvernoMakes(t *testing.T) {
+	account := resource("v1 ServiceAccount shop/default", label("team", "a"))
+	generated := resource("v1 ConfigMap shop/settings", label("generate.kyverno.io/policy-name", "tenants"), by("background-controller", someData))
+	policy := func(key string) *unstructured.Unstructured {
+		return resource("kyverno.io/v1 ClusterPolicy tenants", content("spec: {rules: [{match: {resources: {kinds: [ServiceAccount]}}, "+
+			"mutate: {patchStrategicMerge: {metadata: {labels: {"+key+": a}}}}}]}"))
+	}
+	if lost := judgedWith(loss.Rules{}, objects(policy("team")), account, generated); len(lost) > 0 {
+		t.Errorf("with the policy, %v are lost", lost)
+	}
+	if lost := judgedWith(loss.Rules{}, objects(policy("zone")), account, generated); len(lost) != 1 {
+		t.Errorf("with a policy for another label, %v are lost", lost)
+	}
+	if lost := judgedWith(loss.Rules{}, nil, account, generated); len(lost) != 2 {
+		t.Errorf("without the policy, %v are lost", lost)
+	}
+}

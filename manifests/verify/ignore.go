@@ -112,6 +112,12 @@ func ignoredIn(o manifests.Object, scaled map[manifests.ID]manifests.ID) ignores
 	if scaler, ok := scaled[id]; ok {
 		out = append(out, ignore{[]string{"spec", "replicas"}, scaler.String() + " sets the replicas"})
 	}
+	// A field that a product adds to an atomic map, such as a selector, would otherwise count as a change of that map.
+	for _, path := range kinds.OwnPaths(id) {
+		if nested.Field(o.Object, path...) == nil {
+			out = append(out, ignore{path, "an operator adds the field"})
+		}
+	}
 	const bundle = "a controller sets the caBundle"
 	switch id.Group {
 	case "admissionregistration.k8s.io":

@@ -229,6 +229,18 @@ func TestIgnoredFields(t *testing.T) {
 	}
 }
 
+// Argo Rollouts 1.10.1 adds a key to the selector of a Service, which is an atomic map.
+func TestOwnFieldInAnAtomicMap(t *testing.T) {
+	const service = "apiVersion: v1, kind: Service, metadata: {name: a, namespace: a}, spec: {selector: {app: a, %s: b}}"
+	git := objectsIn(t, fmt.Sprintf(service, "tier"))[0]
+	for key, differences := range map[string]int{"tier: b, rollouts-pod-template-hash": 0, "tier: b, other": 1} {
+		live := objectsIn(t, fmt.Sprintf(service, key))[0]
+		if found := diff(git.Object, live.Object, ignoredIn(git, nil)); len(found) != differences {
+			t.Errorf("%s: %v", key, found)
+		}
+	}
+}
+
 func TestLargeNumbersAreNotRounded(t *testing.T) {
 	if equal(int64(9007199254740993), int64(9007199254740992)) {
 		t.Error("two integers that differ by one are taken for equal")

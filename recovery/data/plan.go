@@ -69,7 +69,7 @@ func Find(objects []manifests.Object) (*Plan, error) {
 	}
 	switch {
 	case len(p.sources) == 0:
-		return nil, failf("the plan has spec.data, but the manifests configure no backups; " +
+		return nil, failf("the plan has spec.data, but the manifests configure no backups that Refloat can restore; " +
 			"add a Velero Schedule or another source from docs/guides/data.md")
 	case len(p.proofs) > maxProofs:
 		return nil, failf("%d CronJobs have the annotation %s (limit %d); let one print the facts of several",

@@ -64,6 +64,15 @@ external_secrets() {
 	ln -sfn "$source/config/crds/bases" "$links/external-secrets.config"
 }
 
+# metallb VERSION links MetalLB's controller and its CRDs. It needs newer libraries than the other operators allow.
+metallb() {
+	module=go.universe.tf/metallb program=$cache/metallb-$1
+	source=$(cd / && ${GO:-go} mod download "$module@$1" && ${GO:-go} list -m -f '{{.Dir}}' "$module@$1")
+	[ -x "$program" ] || ${GO:-go} -C "$source" build -ldflags='-s -w' -o "$program" ./controller
+	ln -sf "$program" "$links/metallb"
+	ln -sfn "$source/config/crd/bases" "$links/metallb.config"
+}
+
 selected() { [ "${TOOL:-$1}" = "$1" ]; }
 
 if selected argocd || selected flux; then
@@ -87,4 +96,13 @@ if selected operators; then
 	operator trust-manager github.com/cert-manager/trust-manager cmd/trust-manager deploy/crds
 	operator prometheus-operator github.com/prometheus-operator/prometheus-operator cmd/operator example/prometheus-operator-crd
 	external_secrets v0.16.2
+	operator argo-rollouts github.com/argoproj/argo-rollouts cmd/rollouts-controller manifests/crds
+	metallb v0.16.2
+	build e2e/real/gitops/programs/operators reloader github.com/stakater/Reloader
+	build e2e/real/gitops/programs/operators gatekeeper github.com/open-policy-agent/gatekeeper/v3
+	manifests e2e/real/gitops/programs/operators gatekeeper github.com/open-policy-agent/gatekeeper/v3 deploy
+	operator kyverno github.com/kyverno/kyverno cmd/kyverno config/crds
+	build e2e/real/gitops/programs/operators background-controller github.com/kyverno/kyverno/cmd/background-controller
+	build e2e/real/gitops/programs/keda keda github.com/kedacore/keda/v2/cmd/operator
+	manifests e2e/real/gitops/programs/keda keda github.com/kedacore/keda/v2 config/crd/bases
 fi

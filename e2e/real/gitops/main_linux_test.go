@@ -60,5 +60,12 @@ func enableLoopback() error {
 		return err
 	}
 	request.SetUint16(unix.IFF_UP)
-	return unix.IoctlIfreq(socket, unix.SIOCSIFFLAGS, request)
+	if err := unix.IoctlIfreq(socket, unix.SIOCSIFFLAGS, request); err != nil {
+		return err
+	}
+	// This makes all of 10.0.0.0/8 local, so that a webhook can listen at the address of its Service.
+	if request, err = unix.NewIfreq("lo:1"); err != nil {
+		return err
+	}
+	return errors.Join(request.SetInet4Addr([]byte{10, 0, 0, 1}), unix.IoctlIfreq(socket, unix.SIOCSIFADDR, request))
 }

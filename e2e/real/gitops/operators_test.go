@@ -3,11 +3,13 @@
 package gitops
 
 import (
+	"cmp"
 	"crypto/rand"
 	"crypto/rsa"
 	"crypto/x509"
 	"encoding/json"
 	"encoding/pem"
+	"errors"
 	"fmt"
 	"maps"
 	"net/url"
@@ -32,8 +34,11 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
-// operatorNames are the names of the programs, and of their images.
-var operatorNames = []string{"kro", "sealed-secrets-controller", "trust-manager", "external-secrets", "prometheus-operator"}
+// operatorNames are the names of the programs, and the last parts of their images.
+var operatorNames = []string{
+	"kro", "sealed-secrets-controller", "trust-manager", "external-secrets", "prometheus-operator", "argo-rollouts", "metallb",
+	"reloader", "gatekeeper", "kyverno", "background-controller", "keda",
+}
 
 var services = core.WithResource("services")
 
@@ -57,8 +62,8 @@ func TestNightsWithOperators(t *testing.T) {
 			key = newKeyPair(t)
 			return operatorFiles(t, key)
 		},
-		program: func(c *cluster, container corev1.Container, _ string) *hostpods.Program {
-			return operatorProgram(c, container, key)
+		program: func(c *cluster, container corev1.Container, dir string) *hostpods.Program {
+			return operatorProgram(c, container, dir, key)
 		},
 	})
 	must(t, b.management.Create(t.Context(), &corev1.Secret{
@@ -67,10 +72,12 @@ func TestNightsWithOperators(t *testing.T) {
 		},
 		Type: corev1.SecretTypeTLS, Data: key.files,
 	}))
-	b.writePlan("  bootstrapSecrets: [{secretRef: {name: sealing-key}, namespace: operators}]\n")
+	b.writePlan("  waves: {timeout: 3m}\n  bootstrapSecrets: [{secretRef: {name: sealing-key}, namespace: operators}]\n")
 	for night := 1; night <= number(t, "NIGHTS", 3) && !t.Failed(); night++ {
 		c := b.rebuild()
 		c.assertOperatorsAreDone()
+		c.assertPoliciesCameFirst()
+		c.letOperatorsWork()
 		for _, command := range []string{"verify", "loss"} {
 			if r := b.Run(command, plan); r.Code != 0 {
 				t.Errorf("%s exits with %d:\n%s%s", command, r.Code, r.Stderr, r.Stdout)
@@ -106,6 +113,42 @@ func (c *cluster) assertOperatorsAreDone() {
 	}
 }
 
+// assertPoliciesCameFirst checks the marks that the policy engines leave on what is created after their policies.
+func (c *cluster) assertPoliciesCameFirst() {
+	ctx := c.t.Context()
+	app, err := c.kube.AppsV1().Deployments("tenant").Get(ctx, "app", metav1.GetOptions{})
+	must(c.t, err)
+	account, err := c.kube.CoreV1().ServiceAccounts("tenant").Get(ctx, "app", metav1.GetOptions{})
+	must(c.t, err)
+	if app.Labels["kyverno"] == "" || app.Labels["gatekeeper"] == "" || account.Labels["kyverno"] == "" {
+		c.t.Errorf("a policy came too late: the Deployment has the labels %v, and the ServiceAccount %v", app.Labels, account.Labels)
+	}
+	await(c.t, "the ConfigMap that Kyverno generates", func() error {
+		_, err := c.kube.CoreV1().ConfigMaps("tenant").Get(ctx, "settings", metav1.GetOptions{})
+		return err
+	})
+}
+
+// letOperatorsWork waits until KEDA and Reloader have changed objects of the repository, as they do during a day.
+func (c *cluster) letOperatorsWork() {
+	c.kubelet.Kill("reloader") // at its start, it reloads all workloads
+	apps := c.kube.AppsV1().Deployments("sites")
+	await(c.t, "KEDA and Reloader", func() error {
+		worker, err := apps.Get(c.t.Context(), "worker", metav1.GetOptions{})
+		if err != nil || *worker.Spec.Replicas != 0 {
+			return cmp.Or(err, errors.New("the worker is not scaled down"))
+		}
+		reloaded, err := apps.Get(c.t.Context(), "reloaded", metav1.GetOptions{})
+		if err != nil || len(reloaded.Spec.Template.Spec.Containers[0].Env) == 0 {
+			return cmp.Or(err, errors.New("the Deployment is not reloaded"))
+		}
+		if s := reloaded.Status; s.ObservedGeneration != reloaded.Generation || s.Replicas != 1 || s.UpdatedReplicas != 1 || s.ReadyReplicas != 1 {
+			return errors.New("the Deployment is rolling out")
+		}
+		return nil
+	})
+}
+
 // assertDrainHolds deletes the cluster. The load balancer and the disks must be released, and no operator may get a new one.
 func (c *cluster) assertDrainHolds() {
 	ofServices, ofClaims := c.comingsAndGoings(services), c.comingsAndGoings(claims)
@@ -115,6 +158,7 @@ func (c *cluster) assertDrainHolds() {
 		"DELETED PersistentVolumeClaim sites/data-prometheus-main-0",
 		"DELETED PersistentVolumeClaim sites/pages",
 		"DELETED Service sites/blog",
+		"DELETED Service sites/office",
 	}
 	if events := slices.Sorted(slices.Values(append(ofServices(), ofClaims()...))); !slices.Equal(events, want) {
 		c.t.Errorf("the drain has the events %q; want %q", events, want)
@@ -166,7 +210,7 @@ func (b *bed) lastRun() v1beta1.RecoveryRun {
 	return slices.MaxFunc(b.runs(), func(x, y v1beta1.RecoveryRun) int { return x.Status.StartedAt.Compare(y.Status.StartedAt.Time) })
 }
 
-// operatorFiles has our installations and examples, and the CRDs of the operators' modules.
+// operatorFiles has our installations and examples, and the manifests of the operators' modules.
 func operatorFiles(t testing.TB, key keyPair) map[string]string {
 	seal := exec.Command(installed("kubeseal"), "--raw", "--namespace=sites", "--name=sealed", "--cert="+filepath.Join(key.dir, "tls.crt"))
 	seal.Stdin, seal.Stderr = strings.NewReader(rand.Text()), os.Stderr
@@ -180,7 +224,9 @@ func operatorFiles(t testing.TB, key keyPair) map[string]string {
 	for _, name := range operatorNames {
 		_, err := os.Stat(installed(name)) // a pod without its program would only make the rebuild wait
 		must(t, err)
-		maps.Copy(files, filesOf(t, installed(name+".config"), "root/crds/"+name))
+		if name != "reloader" && name != "background-controller" {
+			maps.Copy(files, filesOf(t, installed(name+".config"), "root/upstream/"+name))
+		}
 	}
 	return files
 }
@@ -193,8 +239,11 @@ sed -n 's/^ *token: //p' kubeconfig | tr -d '\n' >$account/token
 sed -n 's/^ *certificate-authority-data: //p' kubeconfig | base64 -d >$account/ca.crt
 exec "$@"`
 
-func operatorProgram(c *cluster, container corev1.Container, key keyPair) *hostpods.Program {
+func operatorProgram(c *cluster, container corev1.Container, dir string, key keyPair) *hostpods.Program {
 	name := imageName(container)
+	if strings.Contains(container.Image, "/metallb/") {
+		name = "metallb"
+	}
 	if !slices.Contains(operatorNames, name) {
 		return nil
 	}
@@ -210,8 +259,47 @@ func operatorProgram(c *cluster, container corev1.Container, key keyPair) *hostp
 		p.Command = append(p.Command, "--webhook-host="+c.address, "--webhook-certificate-dir="+key.dir)
 	case "prometheus-operator":
 		p.Command = append(p.Command, "--web.listen-address="+c.address+":8082")
+	case "keda":
+		p.Command, p.Env = append(p.Command, "--cert-dir="+key.dir), []string{"KEDA_CLUSTER_OBJECT_NAMESPACE=operators"}
+	case "kyverno":
+		p.Command = append(p.Command, "--webhookServerHost="+c.addressOf("operators", "kyverno-svc"), "--webhookServerPort=443")
+		p.Command = append(p.Command, "--kubeconfig=kubeconfig", "--metricsPort=8001", "--controllerRuntimeMetricsAddress=0")
+	case "background-controller":
+		p.Command = append(p.Command, "--kubeconfig=kubeconfig", "--metricsPort=8002", "--controllerRuntimeMetricsAddress=0")
+	case "gatekeeper":
+		if slices.Contains(container.Args, "--operation=audit") {
+			p.Command = append(p.Command, "--health-addr=0", "--prometheus-port=8889", "--cert-dir="+key.dir)
+			break
+		}
+		go c.mountSecret("gatekeeper-system", "gatekeeper-webhook-server-cert", dir)
+		host := c.addressOf("gatekeeper-system", "gatekeeper-webhook-service")
+		p.Command = append(p.Command, "--health-addr=0", "--cert-dir="+dir, "--host="+host, "--port=443")
 	}
 	return p
+}
+
+// addressOf waits for a Service, and returns its address. A program can listen there, and the API server then reaches it.
+func (c *cluster) addressOf(namespace, name string) (address string) {
+	_ = within(c.t, waitLimit, func() error {
+		service, err := c.kube.CoreV1().Services(namespace).Get(c.t.Context(), name, metav1.GetOptions{})
+		address = service.Spec.ClusterIP
+		return err
+	})
+	return address
+}
+
+// mountSecret writes a certificate into a directory as soon as a Secret has one.
+func (c *cluster) mountSecret(namespace, name, dir string) {
+	_ = within(c.t, waitLimit, func() error {
+		secret, err := c.kube.CoreV1().Secrets(namespace).Get(c.t.Context(), name, metav1.GetOptions{})
+		if err != nil || len(secret.Data) == 0 {
+			return errors.New("it is empty")
+		}
+		return errors.Join(
+			os.WriteFile(filepath.Join(dir, "tls.key"), secret.Data["tls.key"], 0o600),
+			os.WriteFile(filepath.Join(dir, "tls.crt"), secret.Data["tls.crt"], 0o600),
+		)
+	})
 }
 
 // keyPair is a self-signed CA. It has an RSA key, because Sealed Secrets accepts no other.
@@ -233,6 +321,7 @@ func newKeyPair(t testing.TB) keyPair {
 		"tls.crt": pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}),
 		"tls.key": pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(private)}),
 	}}
+	must(t, os.WriteFile(filepath.Join(pair.dir, "ca.crt"), pair.files["tls.crt"], 0o600))
 	for name, text := range pair.files {
 		must(t, os.WriteFile(filepath.Join(pair.dir, name), text, 0o600))
 	}

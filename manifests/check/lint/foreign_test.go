@@ -67,7 +67,7 @@ func (r repository) planned(t *testing.T) {
 	t.Helper()
 	result, err := gitops.Expand(t.Context(), r.snapshot, r.want["path"], r.options())
 	if err == nil {
-		_, err = order.Build(result.Objects, order.Options{Units: result.Units, Simulated: true})
+		_, err = order.Build(result.Objects, order.Options{Units: result.Units})
 	}
 	if len(r.want["error"]) > 0 {
 		for _, words := range r.want["error"] {

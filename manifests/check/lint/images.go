@@ -46,19 +46,23 @@ func registries(c *checker) {
 	ownSources(c)
 }
 
-// ownSources does the same for Git repositories and charts.
+// ownSources does the same for Git repositories, charts and backups.
 func ownSources(c *checker) {
 	all := groups{}
 	for _, it := range c.Items {
-		for _, path := range []kinds.Path{it.Facts().Repository, "spec.source.repoURL", "spec.sources.repoURL"} {
-			for _, address := range path.Strings(it.Raw) {
-				host := index.HostOf(address)
-				if id, certain := c.Hosts.Serving(host); certain {
-					all.add(it, finding{rule: "source-in-own-cluster", subject: host, once: true,
-						message: fmt.Sprintf("%s, the source of {}, is served through %s of the same repository", host, c.Get(id).Where())})
+		check := func(role string, paths ...kinds.Path) {
+			for _, path := range paths {
+				for _, address := range path.Strings(it.Raw) {
+					host := index.HostOf(address)
+					if id, certain := c.Hosts.Serving(host); certain {
+						all.add(it, finding{rule: "source-in-own-cluster", subject: host, once: true,
+							message: fmt.Sprintf("the host %s, %s of {}, is served through %s of the same repository", host, role, c.Get(id).Where())})
+					}
 				}
 			}
 		}
+		check("the source", it.Facts().Repository, "spec.source.repoURL", "spec.sources.repoURL")
+		check("which has the backups", it.Facts().BackupServers...)
 	}
 	all.report(c)
 }

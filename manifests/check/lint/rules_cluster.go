@@ -28,7 +28,7 @@ var backendRules = []Rule{
 	{"image-from-own-registry", Error, "An image comes from a registry that the repository deploys",
 		"On the running cluster the registry works. On a new one it does not exist yet when the image is pulled.",
 		"Mirror the image to a registry outside the cluster, or load it onto the nodes."},
-	{"source-in-own-cluster", Warning, "A Git repository or chart comes from a server that the repository deploys",
+	{"source-in-own-cluster", Warning, "A Git repository, chart or backup comes from a server that the repository deploys",
 		"On the running cluster the server works. On a new one it has no data yet when the source is read.",
 		"Use a copy outside the cluster."},
 	{"invalid-image", Error, "The name of an image is invalid",

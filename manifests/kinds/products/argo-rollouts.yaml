@@ -1,6 +1,13 @@
 name: Argo Rollouts
+ran: 1.10.1
 source: github.com/argoproj/argo-rollouts
+controllers:
+  - images: [argo-rollouts]
+    handles: [Rollout.argoproj.io, Experiment.argoproj.io, "*Analysis*.argoproj.io"]
 kinds:
+  - match: [Service]
+    ownFields:
+      - {in: spec.selector, keys: [rollouts-pod-template-hash]}
   - match: [Rollout.argoproj.io]
     plainWorkload: true
     dataOnNodes: true

@@ -14,6 +14,8 @@ controllers:
     handles: ["*.cert-manager.io", "*.acme.cert-manager.io"]
     required: true
 kinds:
+  - match: [Issuer.cert-manager.io, ClusterIssuer.cert-manager.io]
+    servers: [spec.vault.server, spec.acme.server]
   - match: ["*.cert-manager.io"]
     except: [Certificate.cert-manager.io]
     readsSecrets: true

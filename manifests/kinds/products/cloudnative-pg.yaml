@@ -5,6 +5,8 @@ controllers:
   - images: [cloudnative-pg, plugin-barman-cloud]
     handles: [Cluster.postgresql.cnpg.io]
 kinds:
+  - match: [Cluster.postgresql.cnpg.io, ObjectStore.barmancloud.cnpg.io]
+    backupServers: [spec.configuration.endpointURL, spec.backup.barmanObjectStore.endpointURL, spec.externalClusters.barmanObjectStore.endpointURL]
   - match: ["*.postgresql.cnpg.io"]
     readsSecrets: true
     derivesSecrets: true

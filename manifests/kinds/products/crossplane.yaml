@@ -1,4 +1,5 @@
 name: Crossplane
+ran: 2.4.3, by hand, with compositions but no provider
 source: github.com/crossplane, crossplane 2d040d2d and crossplane-runtime 4e7ed235 (August 2026); only the image, the
   API groups and the deletion policies were checked
 domains: [crossplane.io]
@@ -47,6 +48,12 @@ kinds:
     creates:
       - {kind: Secret, names: ["{spec.writeConnectionSecretToRef.name}"], namespaces: ["{spec.writeConnectionSecretToRef.namespace}"]}
       - {kind: Secret, names: ["{spec.publishConnectionDetailsTo.name}"]}
+    # A claim has a namespace, so it cannot own its composite resource.
+    derived:
+      - when: "'crossplane.io/claim-name' in labels && labels[?'crossplane.io/composite'].orValue('') == name"
+        by: [apiextensions.crossplane.io/claim]
+        unlessEdited: true
+        why: the composite resource of a claim
   - external:
       type: CloudResource
       categories: [composite, claim]
@@ -213,3 +220,14 @@ object:
   spec: {deletionPolicy: Orphan}
 want:
   mistakes: ''
+---
+object:
+  apiVersion: example.org/v1
+  kind: XDb
+  metadata:
+    name: orders-hq5nc
+    labels: {crossplane.io/claim-name: orders, crossplane.io/claim-namespace: shop, crossplane.io/composite: orders-hq5nc}
+    managedFields: [{manager: apiextensions.crossplane.io/claim}, {manager: apiextensions.crossplane.io/composite}, {manager: crossplane}]
+  spec: {claimRef: {apiVersion: example.org/v1, kind: Db, name: orders, namespace: shop}}
+want:
+  derived: the composite resource of a claim

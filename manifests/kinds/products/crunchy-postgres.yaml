@@ -1,6 +1,8 @@
 name: Crunchy Postgres for Kubernetes
 source: github.com/CrunchyData/postgres-operator; only kinds and the fields of PostgresCluster were checked
 kinds:
+  - match: [PostgresCluster.postgres-operator.crunchydata.com]
+    backupServers: [spec.backups.pgbackrest.repos.s3.endpoint]
   - match: ["*.postgres-operator.crunchydata.com"]
     derivesSecrets: true
   # A recovery has its own repository in spec.dataSource. Versions before 5.7 refuse a cluster without backups.

@@ -125,7 +125,13 @@ kinds:
         fix: If anything outside depends on it, keep it in a store, and read it from there.
   # A server that is a Service of the cluster is created again with it.
   - match: [SecretStore.external-secrets.io, ClusterSecretStore.external-secrets.io]
-    servers: [spec.provider.vault.server, spec.provider.openBao.server, spec.provider.onepassword.connectHost, spec.provider.infisical.hostAPI]
+    servers:
+      - spec.provider.vault.server
+      - spec.provider.openBao.server
+      - spec.provider.onepassword.connectHost
+      - spec.provider.infisical.hostAPI
+      - spec.provider.gitlab.url
+      - spec.provider.passbolt.host
     mistakes:
       - rule: trusts-old-cluster
         when: >-

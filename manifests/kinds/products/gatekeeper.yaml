@@ -1,11 +1,18 @@
 name: Gatekeeper
+ran: 3.23.1
 source: github.com/open-policy-agent/gatekeeper
 controllers:
   - images: [gatekeeper]
-    handles: ["*.mutations.gatekeeper.sh"]
+    handles: ["*.*.gatekeeper.sh"]
 kinds:
   - match: ["*.mutations.gatekeeper.sh"]
     admits: [spec.applyTo.kinds, spec.match.kinds.kinds]
+  - match: ["*.mutations.gatekeeper.sh", "*.constraints.gatekeeper.sh"]
+    health:
+      rules:
+        - when: size(status.?byPod.orValue([])) == 0 || status.byPod.exists(p, p.?enforced.orValue(false) != true)
+          status: Progressing
+          message: not all pods of Gatekeeper enforce it yet
   - match: [ConstraintTemplate.templates.gatekeeper.sh]
     health:
       rules:
@@ -35,3 +42,11 @@ want:
 object: {apiVersion: templates.gatekeeper.sh/v1, kind: ConstraintTemplate, spec: {crd: 1}}
 want:
   defines: ""
+---
+object: {apiVersion: mutations.gatekeeper.sh/v1, kind: Assign, status: {byPod: [{id: audit, enforced: true}, {id: webhook}]}}
+want:
+  health: 'Progressing: not all pods of Gatekeeper enforce it yet'
+---
+object: {apiVersion: constraints.gatekeeper.sh/v1beta1, kind: NoLatest, status: {byPod: [{id: audit, enforced: true}]}}
+want:
+  health: Healthy

@@ -1,6 +1,8 @@
 name: K8up
 source: github.com/k8up-io/k8up, commit 80a2ae8c (after v2.15.0); only kinds and the fields of Restore were checked
 kinds:
+  - match: ["*.k8up.io"]
+    backupServers: [spec.backend.s3.endpoint, spec.backend.rest.url]
   - match: [Schedule.k8up.io, Backup.k8up.io]
     drill:
       omit: true

@@ -1,6 +1,8 @@
 name: Veeam Kasten
 source: docs.kasten.io; only API groups were checked
 kinds:
+  - match: [Profile.config.kio.kasten.io]
+    backupServers: [spec.locationSpec.objectStore.endpoint]
   - match: ["*.*.kio.kasten.io"]
     drill:
       omit: true

@@ -1,5 +1,9 @@
 name: KEDA
+ran: 2.21.0, without its metrics server
 source: github.com/kedacore/keda
+controllers:
+  - images: [kedacore/keda]
+    handles: ["*.keda.sh", "*.eventing.keda.sh"]
 kinds:
   - match: ["*.keda.sh"]
     readsSecrets: true

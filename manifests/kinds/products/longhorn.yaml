@@ -2,6 +2,8 @@ name: Longhorn
 source: github.com/longhorn/longhorn; only kinds were checked
 nodeDirectories: [/var/lib/longhorn]
 kinds:
+  - match: [BackupTarget.longhorn.io]
+    backupServers: [spec.backupTargetURL]
   - match: [RecurringJob.longhorn.io, "*Backup*.longhorn.io"]
     drill:
       omit: true

@@ -1,6 +1,8 @@
 name: MariaDB Operator
 source: the documentation of github.com/mariadb-operator/mariadb-operator
 kinds:
+  - match: ["*Backup.k8s.mariadb.com"]
+    backupServers: [spec.storage.s3.endpoint]
   - match: ["*.k8s.mariadb.com"]
     derivesSecrets: true
   - match: ["*Backup.k8s.mariadb.com", ExternalMariaDB.k8s.mariadb.com]

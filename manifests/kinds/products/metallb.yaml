@@ -1,7 +1,13 @@
 name: MetalLB
+ran: 0.16.2, without its speaker
 source: github.com/metallb/metallb, commit 7938d3f8 (July 2026); only the kinds of metallb.io were checked
 addressAnnotations: [metallb.io/loadBalancerIPs, metallb.universe.tf/loadBalancerIPs]
+controllers:
+  - images: [metallb/controller]
+    handles: ["*.metallb.io"]
 kinds:
+  - match: ["*.metallb.io"]
+    health: {needsNoStatus: true} # only a pool has one, which counts its addresses
   - match: ["*.metallb.io", "*.frrk8s.metallb.io"]
     drill:
       omit: true
@@ -26,3 +32,7 @@ want:
 object: {apiVersion: v1, kind: ConfigMap, metadata: {namespace: metallb-system, name: config}}
 want:
   drill: is omitted
+---
+object: {apiVersion: metallb.io/v1beta1, kind: L2Advertisement}
+want:
+  health: Healthy

@@ -1,4 +1,5 @@
 name: Open Cluster Management
+ran: commit 00f84c32b (after 1.3.1), by hand
 source: github.com/open-cluster-management-io
 # These parts are code:
 # - recovery/hub/ocm.go registers a cluster with a hub.

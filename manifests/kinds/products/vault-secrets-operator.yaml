@@ -1,6 +1,8 @@
 name: Vault Secrets Operator and agent injector
 source: developer.hashicorp.com/vault/docs
 kinds:
+  - match: [VaultConnection.secrets.hashicorp.com]
+    servers: [spec.address]
   - match:
       - VaultStaticSecret.secrets.hashicorp.com
       - VaultDynamicSecret.secrets.hashicorp.com

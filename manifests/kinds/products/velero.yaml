@@ -10,6 +10,8 @@ controllers:
     drill: Stop
     why: it would change and delete backups of the real cluster
 kinds:
+  - match: [BackupStorageLocation.velero.io]
+    backupServers: [spec.config.s3Url]
   # Velero copies files only from a running pod, and only into a pod that it creates itself. So an idle pod holds
   # each claim while its writers are stopped, and a restore turns every pod into such a one.
   - match: [Schedule.velero.io]

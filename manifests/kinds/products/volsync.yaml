@@ -10,10 +10,15 @@ kinds:
       when: ${has(source.spec.restic)}
       latest: true
       exclusive: a restore takes a lock in the restic repository, and a new ReplicationSource writes to it at once
-      reads: {destinations: volsync.backube/v1alpha1 ReplicationDestination}
+      reads: {destinations: volsync.backube/v1alpha1 ReplicationDestination, secrets: v1 Secret}
       protects: ${claim.metadata.namespace == source.metadata.namespace && claim.metadata.name == source.spec.sourcePVC}
       scratch: [volsync-*-cache, volsync-*-src]
       store: ${source.spec.restic.repository}
+      # Restic puts the type of a repository before its address.
+      address: >-
+        ${secrets.filter(s, s.metadata.name == source.spec.restic.repository).map(s,
+            s.?stringData.RESTIC_REPOSITORY.orValue(string(base64.decode(s.?data.RESTIC_REPOSITORY.orValue(''))))).filter(r,
+          r.matches('^(s3|rest):')).map(r, r.split(':', 2)[1].trim())[?0].orValue('')}
       unready: >-
         ${source.spec.?paused.orValue(false) ? 'it is paused' :
           source.?status.latestMoverStatus.result.orValue('') == 'Failed' ? 'its mover failed; see status.latestMoverStatus.logs' : ''}
