@@ -123,10 +123,11 @@ func (c Client) Drain(ctx context.Context, o Options) (Outcome, error) {
 				return out, unlessLate(ctx, err)
 			}
 			if len(step.Delete) > 0 && !guarded {
-				if err := c.addGuard(ctx); err != nil {
+				err := c.addGuard(ctx)
+				guarded, unguarded = err == nil, nil
+				if err != nil { // the next round tries again
 					unguarded = []string{"ValidatingAdmissionPolicy " + manifests.DrainGuard + ": " + reasonOf(err)}
 				}
-				guarded = true
 			}
 			if refused := c.carryOut(ctx, step); ctx.Err() == nil {
 				out.Refused = append(refused, unguarded...)

@@ -281,3 +281,25 @@ func TestGuardOutlivesALostAnswer(t *testing.T) {
 		}
 	})
 }
+
+func TestGuardOutlivesAnOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		web := service(about("a", "web"), lb)
+		c, kube := cluster(&web)
+		back := time.Now().Add(3 * time.Second)
+		guarded := false
+		kube.PrependReactor("*", "*", func(a clienttesting.Action) (bool, runtime.Object, error) {
+			if a.GetVerb() != "list" && time.Now().Before(back) {
+				return true, nil, errors.New("connection refused")
+			}
+			guarded = guarded || a.Matches("patch", "validatingadmissionpolicybindings")
+			if a.GetVerb() == "delete" && !guarded {
+				t.Error("the drain deletes without its policy")
+			}
+			return false, nil, nil
+		})
+		if out, err := c.Drain(t.Context(), quietly(t0)); err != nil || !out.Complete || len(out.Refused) > 0 {
+			t.Errorf("%+v, %v", out, err)
+		}
+	})
+}
