@@ -34,6 +34,9 @@ func (t *trial) repeat(ctx context.Context, first *v1beta1.RecoveryRun) ([]audit
 	if !t.point.Fault.Repeat || first.Status.FinishedAt == nil || first.Status.Failure != nil {
 		return nil, nil
 	}
+	if t.point.Fault.action != nil && len(t.sequence.Hits()) == 0 {
+		return nil, nil // the run ended before the fault, so there is no second run
+	}
 	before, err := t.clusterUID(ctx)
 	if err != nil {
 		return nil, err
