@@ -51,10 +51,16 @@ func Registered(run *v1beta1.RecoveryRun) bool {
 // hub has its own limit, and a hub must not fail a run that recovered its cluster. A hub would deploy the newest
 // commit, so a cluster in which GitOps is suspended is registered by its release.
 func withRegister(run *v1beta1.RecoveryRun, phases []v1beta1.Phase) []v1beta1.Phase {
-	if p := run.Status.Pinned; p != nil && len(p.Plan.Hubs) > 0 && p.Suspension == nil {
+	if Registers(run) {
 		return append(phases, v1beta1.PhaseRegister)
 	}
 	return phases
+}
+
+// Registers reports whether a run that builds a cluster has hubs to register it with.
+func Registers(run *v1beta1.RecoveryRun) bool {
+	p := run.Status.Pinned
+	return p != nil && len(p.Plan.Hubs) > 0 && p.Suspension == nil
 }
 
 // detachTime returns the time that dead hubs can take from the phase that deletes a cluster.

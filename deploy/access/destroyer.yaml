@@ -17,6 +17,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets, configmaps]
     verbs: [list, watch, delete]
+  # The claims and load balancers of a hosted control plane can outlive its Cluster.
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims, services]
+    verbs: [list, watch]
   # A Metal3 address pool that names a Cluster is deleted with it, so Refloat then refuses the deletion.
   - apiGroups: [ipam.metal3.io]
     resources: [ippools]

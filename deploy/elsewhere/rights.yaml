@@ -15,6 +15,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets, configmaps]
     verbs: [get, list, create, patch, delete]
+  # The claims and load balancers of a hosted control plane can outlive its Cluster.
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims, services]
+    verbs: [list]
   # Shared objects that published templates contain. A rebuild needs them to exist.
   - apiGroups: [ipam.metal3.io]
     resources: [ippools]

@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
+	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
@@ -52,22 +53,49 @@ func (c *Catalog) AddOns(ctx context.Context, inc Incarnation, m *template.Manif
 	return objects, err
 }
 
-// addOnsReturn returns a RefusedError if a record that an add-on is installed would outlive the cluster. The Helm add-on
-// provider 0.6.4 keeps the HelmReleaseProxy of InstallOnce, and finds it by the name of the next cluster.
-func (c *Checks) addOnsReturn(ctx context.Context, line *lineage, m *template.Manifests) error {
-	inc := line.inc
-	kinds, err := c.catalog.kinds(ctx)
+// helmReleases returns the HelmReleaseProxies for the name of a cluster. There are none without the Helm add-on provider.
+func (c *Catalog) helmReleases(ctx context.Context, inc Incarnation) ([]unstructured.Unstructured, error) {
+	kinds, err := c.kinds(ctx)
 	at := slices.IndexFunc(kinds, func(kind schema.GroupVersionKind) bool { return kind.Kind == "HelmReleaseProxy" })
 	if at < 0 {
-		return err
+		return nil, err
 	}
 	var proxies unstructured.UnstructuredList
 	proxies.SetGroupVersionKind(kinds[at].GroupVersion().WithKind("HelmReleaseProxyList"))
 	ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: inc.Name}
-	if err := c.catalog.lister.List(ctx, &proxies, client.InNamespace(inc.Namespace), ofCluster); err != nil {
-		return fmt.Errorf("list HelmReleaseProxies: %w", err)
+	if err := c.lister.List(ctx, &proxies, client.InNamespace(inc.Namespace), ofCluster); err != nil {
+		return nil, fmt.Errorf("list HelmReleaseProxies: %w", err)
 	}
-	for _, proxy := range proxies.Items {
+	return proxies.Items, nil
+}
+
+// AddOnsInstalled returns an error that names a chart which the Helm add-on provider has yet to install in a cluster. The
+// provider sometimes creates two proxies for one release, so one that is ready is enough.
+func (c *Catalog) AddOnsInstalled(ctx context.Context, inc Incarnation) error {
+	proxies, err := c.helmReleases(ctx, inc)
+	releaseOf := func(proxy unstructured.Unstructured) string {
+		return proxy.GetLabels()["helmreleaseproxy.addons.cluster.x-k8s.io/helmchartproxy-name"]
+	}
+	isReady := func(proxy unstructured.Unstructured) bool {
+		return conditionsOf(&proxy)["Ready"].Status == metav1.ConditionTrue
+	}
+	proxies = slices.DeleteFunc(proxies, func(proxy unstructured.Unstructured) bool { return proxy.GetDeletionTimestamp() != nil })
+	for _, same := range words.Group(proxies, releaseOf) {
+		if !slices.ContainsFunc(same, isReady) {
+			return fmt.Errorf("the add-on of %s is not installed yet; see its conditions", describe(&same[0]))
+		}
+	}
+	return err
+}
+
+// addOnsReturn returns a RefusedError if a record that an add-on is installed would outlive the cluster. The Helm add-on
+// provider 0.6.4 keeps the HelmReleaseProxy of InstallOnce, and finds it by the name of the next cluster.
+func (c *Checks) addOnsReturn(ctx context.Context, line *lineage, m *template.Manifests) error {
+	proxies, err := c.catalog.helmReleases(ctx, line.inc)
+	if err != nil {
+		return err
+	}
+	for _, proxy := range proxies {
 		goes, err := line.allGo(ctx, proxy.GetOwnerReferences(), 0)
 		if err != nil {
 			return err
@@ -75,7 +103,7 @@ func (c *Checks) addOnsReturn(ctx context.Context, line *lineage, m *template.Ma
 		adopted := slices.ContainsFunc(proxy.GetOwnerReferences(), func(o metav1.OwnerReference) bool { return m.IndexOf(o.Kind, o.Name) >= 0 })
 		if !goes && !adopted && nested.String(proxy.Object, "spec", "reconcileStrategy") == "InstallOnce" {
 			return refusedf(v1beta1.ReasonUnrecoverable, "%s outlives Cluster %s, so the next one would never get its chart. "+
-				"Use reconcileStrategy: Continuous, or move its HelmChartProxy into the cluster path", describe(&proxy), inc)
+				"Delete its HelmChartProxy, and create it again with reconcileStrategy: Continuous", describe(&proxy), line.inc)
 		}
 	}
 	return nil

@@ -66,7 +66,7 @@ func (c *Catalog) CAKeys(ctx context.Context, inc Incarnation) (CAKeys, error) {
 		case held == nil || !complete(held.Data, needs):
 			return nil, refusedf(v1beta1.ReasonCAKeysUnknown,
 				"cannot keep the CA keys of Cluster %s: Secret %s/%s is missing, or has no %s. "+
-					"Fix the Secret, or set spec.cluster.ca of the plan to Rotate",
+					"Only providers with the Secrets of kubeadm can keep them. Fix the Secret, or set spec.cluster.ca of the plan to Rotate",
 				inc, inc.Namespace, secret.Name(inc.Name, p.purpose), strings.Join(needs, " and "))
 		case sizeOf(held.Data) > maxIdentity:
 			return nil, refusedf(v1beta1.ReasonCAKeysUnknown,

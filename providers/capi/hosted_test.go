@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
@@ -90,6 +91,28 @@ names: {kind: %[1]s, plural: %[2]s}, versions: [{name: %[4]s, served: true, stor
 	says(obstacles("dev"), "")
 	create(proxy, "once", "", "InstallOnce")
 	says(obstacles("dev"), "once outlives Cluster default/dev")
+
+	const release = `{apiVersion: addons.cluster.x-k8s.io/v1alpha1, kind: HelmReleaseProxy, metadata: {generateName: cni-, labels: {
+cluster.x-k8s.io/cluster-name: shop, helmreleaseproxy.addons.cluster.x-k8s.io/helmchartproxy-name: cni}}, status: {conditions: [%s]}}`
+	shop := capi.Incarnation{Namespace: "default", Name: "shop"}
+	create(release, "")
+	says(clusters.Catalog().AddOnsInstalled(ctx, shop), "is not installed yet")
+	create(release, `{type: Ready, status: "True"}`)
+	says(clusters.Catalog().AddOnsInstalled(ctx, shop), "")
+
+	claim := create(`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: etcd-data-kmc-shop-etcd-0,
+labels: {cluster.x-k8s.io/cluster-name: shop}}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
+	says(obstacles("shop"), "etcd-data-kmc-shop-etcd-0 outlives Cluster default/shop")
+	service := create(`{apiVersion: v1, kind: Service, metadata: {name: shop, labels: {kamaji.clastix.io/name: shop},
+finalizers: [service.kubernetes.io/load-balancer-cleanup]}, spec: {type: LoadBalancer, ports: [{port: 6443}]}}`)
+	succeed(t, newClient().Delete(ctx, claim), newClient().Delete(ctx, service))
+	says(obstacles("shop"), "")
+	succeed(t, newClient().Delete(ctx, create(`{apiVersion: v1, kind: Service, metadata: {name: foreign, labels: {env: shop},
+finalizers: [example.com/a]}, spec: {ports: [{port: 80}]}}`)))
+	parts, err := clusters.Catalog().Leftovers(ctx, shop)
+	if parts = slices.DeleteFunc(parts, func(i capi.Item) bool { return !i.Goes() }); len(parts) != 2 {
+		t.Errorf("the deletion waits for %v: %v", parts, err)
+	}
 
 	define("K0smotronControlPlane", "k0smotroncontrolplanes", "controlplane.cluster.x-k8s.io", "v1beta2", "Namespaced")
 	const hosted = "{apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: K0smotronControlPlane, metadata: {name: %s, %s}, spec: %s}"

@@ -181,5 +181,8 @@ func (c *Checks) Obstacles(ctx context.Context, m *template.Manifests) error {
 	if _, err := c.toAdopt(ctx, m, obs); err != nil {
 		return err
 	}
-	return m.StartsEmpty(c.catalog.readLive(ctx, m.Namespace))
+	if err := m.StartsEmpty(c.catalog.readLive(ctx, m.Namespace)); err != nil {
+		return err
+	}
+	return c.noClaimStays(ctx, Incarnation{Namespace: m.Namespace, Name: m.Name})
 }

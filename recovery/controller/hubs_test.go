@@ -128,3 +128,16 @@ func TestDrillTellsNoHub(t *testing.T) {
 		t.Errorf("calls %v", w.calls())
 	}
 }
+
+// Open Cluster Management 1.3.1 delivers its agent and all workloads only after the registration.
+func TestWhatAHubDeliversRunsAsBefore(t *testing.T) {
+	w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Hubs = []v1beta1.Hub{hookHub} })
+	w.hook = func(m httpclient.Message) (string, error) {
+		if w.engine.loss = nil; m.Body.(hub.Message).Kind == "Register" {
+			w.engine.loss = running()
+		}
+		return "204 No Content", nil
+	}
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.wantAsBefore(w.succeeds(w.start("again", v1beta1.OperationRebuild, nil)), metav1.ConditionTrue, "")
+}

@@ -29,7 +29,7 @@ type drillCopy struct {
 	// name and liveName are those of the drill's cluster and the real one. moved is the result of template.MovedEndpoints.
 	name, liveName string
 	moved          map[string]string
-	// labels are those of the drill's Cluster. foreign are the shared objects of other products that select it.
+	// labels are those of the drill's Cluster. foreign are the shared objects that select it.
 	labels  labels.Set
 	foreign []template.Source
 }
@@ -50,7 +50,7 @@ func newCopy(cluster *ClusterPath, liveName string, o drill.Options) *drillCopy 
 		}
 	}
 	for _, src := range cluster.Live {
-		if c.selectedBy(src.Object) != "" {
+		if c.selectedBy(src.Object) != "" || template.IsShared(src.Object) && c.selector(src.Object) != "" {
 			c.foreign, c.Elsewhere = append(c.foreign, src), append(c.Elsewhere, manifests.IDOf(src.Object))
 		}
 	}
@@ -220,11 +220,30 @@ func (c *drillCopy) write(objects []manifests.Object, firstFile map[string]strin
 	return nil
 }
 
-// selectedBy returns the selector with which an object outside of Cluster API selects the Cluster of the drill; empty if it does not.
+// selectedBy is like selector, but only for objects outside of Cluster API, because we cannot tell what those install.
 func (c *drillCopy) selectedBy(u *unstructured.Unstructured) string {
-	selector, valid := manifests.ParseSelector(nested.Map(u.Object, "spec", "clusterSelector"))
-	if !valid || selector == nil || template.InClusterAPI(u.GroupVersionKind().Group) || !selector.Matches(c.labels) {
+	if template.InClusterAPI(u.GroupVersionKind().Group) {
 		return ""
 	}
-	return selector.String()
+	return c.selector(u)
+}
+
+// selector returns the selectors with which an object selects the Cluster of the drill; empty if it does not.
+func (c *drillCopy) selector(u *unstructured.Unstructured) string {
+	var matching []string
+	for _, fields := range nested.AllMaps(nested.Map(u.Object, "spec")) {
+		for field := range fields {
+			raw := nested.Map(fields, field)
+			if raw == nil || !strings.HasSuffix(strings.ToLower(field), "clusterselector") {
+				continue
+			}
+			// An empty selector matches all Clusters for the Helm add-on provider, and none for Sveltos.
+			selector, valid := manifests.ParseSelector(raw)
+			if valid && selector.Matches(c.labels) && (!selector.Empty() || template.InClusterAPI(u.GroupVersionKind().Group)) {
+				matching = append(matching, cmp.Or(selector.String(), "all"))
+			}
+		}
+	}
+	slices.Sort(matching)
+	return strings.Join(matching, "; ")
 }

@@ -182,9 +182,10 @@ func Verification(o recovery.Observation) recovery.Decision {
 }
 
 // afterRecount ends the verification when the cluster was compared with the old one. A failover does that at its end, because
-// users wait for the switch.
+// users wait for the switch. So does a run with hubs, because they deliver their workloads only after the registration.
 func afterRecount(o recovery.Observation, message string) recovery.Decision {
-	if RecountDue(o) && !recovery.FailsOver(o.Run) {
+	later := recovery.FailsOver(o.Run) || recovery.Registers(o.Run) && o.Run.Spec.Operation != v1beta1.OperationDrill
+	if RecountDue(o) && !later {
 		return Recount(o)
 	}
 	return recovery.Decision{Action: recovery.Advance, Message: message}

@@ -2,6 +2,7 @@ package template
 
 import (
 	"encoding/base64"
+	"maps"
 	"net"
 	"slices"
 	"strings"
@@ -34,6 +35,10 @@ func (m *Manifests) Isolated(endpoint string) error {
 			return src.Errorf("contains the %s of the cluster, which a drill must not share with the live one; "+
 				"remove the Secret, and Cluster API creates a new one", purpose)
 		}
+		if m.foundByName(src) {
+			return src.Errorf("is named after the cluster and no object refers to it, so a provider may take the keys of the cluster " +
+				"from it, which a drill must not share with the live one; remove the Secret, or give it another name")
+		}
 		for _, host := range hosts {
 			if Mentions(src.Object, host) {
 				return src.Errorf("contains %s, the address of the live cluster's API server, which a drill must not use. %s", host, giveAnother(host))
@@ -41,6 +46,18 @@ func (m *Manifests) Isolated(endpoint string) error {
 		}
 	}
 	return nil
+}
+
+// foundByName reports whether a Secret has the fields of a key, and a provider can find it only by its name. That is how
+// all known providers find the keys of a cluster. The patches of a ClusterClass can build any name, so they hide the references.
+func (m *Manifests) foundByName(src Source) bool {
+	name := src.Object.GetName()
+	has := func(field string) bool { return hasField(src.Object, field) }
+	if !strings.HasPrefix(name, m.Name+"-") || !slices.ContainsFunc(slices.Collect(maps.Values(SigningKeys)), has) {
+		return false
+	}
+	refers := func(other Source) bool { return other.Object != src.Object && Mentions(other.Object, name) }
+	return nested.Map(m.Cluster.Object.Object, "spec", "topology") == nil && !slices.ContainsFunc(slices.Concat(m.Sources(), m.Shared), refers)
 }
 
 // authority returns which part of a cluster's CA keys a Secret is, or "".

@@ -11,6 +11,8 @@ import (
 )
 
 func TestIsolated(t *testing.T) {
+	const cloudUser = "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: CloudMachineTemplate, metadata: {name: dev}, " +
+		"spec: {secretRef: {name: dev-cloud}}}"
 	cluster := "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: dev}\nspec: {controlPlaneEndpoint: {host: api.example.com, port: 6443}}"
 	infra := "apiVersion: infrastructure.cluster.x-k8s.io/v1beta2\nkind: FakeCluster\nmetadata: {name: dev}\nspec: "
 	secret := "apiVersion: v1\nkind: Secret\nmetadata: {name: "
@@ -20,29 +22,31 @@ func TestIsolated(t *testing.T) {
 		endpoint string
 		want     string
 	}{
-		"nothing":                 {infra + "{a: b}", "api.example.com:6443", ""},
-		"in a URL":                {infra + "{a: [{b: 'https://API.example.com:6443'}]}", "api.example.com:6443", "f:2: FakeCluster dev-drill: contains api.example.com"},
-		"in a script":             {infra + "{a: 'echo 10.0.0.5 api >> /etc/hosts'}", "10.0.0.5:6443", "contains 10.0.0.5"},
-		"at the end of words":     {infra + "{a: 'see api.example.com.'}", "api.example.com:6443", "contains"},
-		"a longer number":         {infra + "{a: '10.0.0.55', b: '110.0.0.5'}", "10.0.0.5:6443", ""},
-		"another name":            {infra + "{a: 'my-api.example.com', b: api.example.com.au, c: x.api.example.com}", "api.example.com:6443", ""},
-		"second time whole":       {infra + "{a: 'x10.0.0.5 10.0.0.5'}", "10.0.0.5:6443", "contains"},
-		"IPv6":                    {infra + "{a: 'https://[2001:db8::1]:6443'}", "[2001:db8::1]:6443", "contains"},
-		"loopback":                {infra + "{a: 127.0.0.1}", "127.0.0.1:6443", ""},
-		"no endpoint":             {infra + "{a: b}", "", ""},
-		"in a Secret":             {secret + "x}\ndata: {a: " + encoded + "}", "api.example.com:6443", "Secret x-"},
-		"CA by name":              {secret + "dev-ca}", "", "contains the ca of the cluster"},
-		"renamed":                 {secret + "other-etcd}\ntype: cluster.x-k8s.io/secret", "", ""},
-		"service accounts":        {secret + "dev-sa}", "", "contains the sa of the cluster"},
-		"etcd":                    {secret + "dev-etcd}", "", "contains the etcd of the cluster"},
-		"front proxy":             {secret + "dev-proxy}\ntype: cluster.x-k8s.io/secret", "", "contains the proxy of the cluster"},
-		"kubeconfig":              {secret + "dev-kubeconfig}", "", "contains the kubeconfig of the cluster"},
-		"not part of the CA keys": {secret + "dev-cloud}", "", ""},
-		"typed, of the new name":  {secret + "dev-drill-team-ca}\ntype: cluster.x-k8s.io/secret", "", "contains the ca of the cluster"},
-		"untyped, of other names": {secret + "corporate-ca}", "", ""},
+		"nothing":                    {infra + "{a: b}", "api.example.com:6443", ""},
+		"in a URL":                   {infra + "{a: [{b: 'https://API.example.com:6443'}]}", "api.example.com:6443", "f:2: FakeCluster dev-drill: contains api.example.com"},
+		"in a script":                {infra + "{a: 'echo 10.0.0.5 api >> /etc/hosts'}", "10.0.0.5:6443", "contains 10.0.0.5"},
+		"at the end of words":        {infra + "{a: 'see api.example.com.'}", "api.example.com:6443", "contains"},
+		"a longer number":            {infra + "{a: '10.0.0.55', b: '110.0.0.5'}", "10.0.0.5:6443", ""},
+		"another name":               {infra + "{a: 'my-api.example.com', b: api.example.com.au, c: x.api.example.com}", "api.example.com:6443", ""},
+		"second time whole":          {infra + "{a: 'x10.0.0.5 10.0.0.5'}", "10.0.0.5:6443", "contains"},
+		"IPv6":                       {infra + "{a: 'https://[2001:db8::1]:6443'}", "[2001:db8::1]:6443", "contains"},
+		"loopback":                   {infra + "{a: 127.0.0.1}", "127.0.0.1:6443", ""},
+		"no endpoint":                {infra + "{a: b}", "", ""},
+		"in a Secret":                {secret + "x}\ndata: {a: " + encoded + "}", "api.example.com:6443", "Secret x-"},
+		"CA by name":                 {secret + "dev-ca}", "", "contains the ca of the cluster"},
+		"renamed":                    {secret + "other-etcd}\ntype: cluster.x-k8s.io/secret", "", ""},
+		"service accounts":           {secret + "dev-sa}", "", "contains the sa of the cluster"},
+		"etcd":                       {secret + "dev-etcd}", "", "contains the etcd of the cluster"},
+		"front proxy":                {secret + "dev-proxy}\ntype: cluster.x-k8s.io/secret", "", "contains the proxy of the cluster"},
+		"kubeconfig":                 {secret + "dev-kubeconfig}", "", "contains the kubeconfig of the cluster"},
+		"not part of the CA keys":    {secret + "dev-cloud}\nstringData: {value: a}\n---\n" + cloudUser, "", ""},
+		"without the field of a key": {secret + "dev-cloud}", "", ""},
+		"found only by its name":     {secret + "dev-cloud}\nstringData: {value: a}", "", "no object refers to it"},
+		"typed, of the new name":     {secret + "dev-drill-team-ca}\ntype: cluster.x-k8s.io/secret", "", "contains the ca of the cluster"},
+		"untyped, of other names":    {secret + "corporate-ca}", "", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m, err := template.Parse(fake.Decode(t, cluster, test.document), "dev", "fleet")
+			m, err := template.Parse(fake.Decode(t, strings.Split(cluster+"\n---\n"+test.document, "\n---\n")...), "dev", "fleet")
 			if err != nil {
 				t.Fatal(err)
 			}

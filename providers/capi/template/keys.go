@@ -37,7 +37,11 @@ var SigningKeys = map[string]string{
 // HasSigningKey reports whether a manifest has a private signing key of the cluster. The CA of an external etcd has no key.
 func (m *Manifests) HasSigningKey(u *unstructured.Unstructured) bool {
 	suffix, named := strings.CutPrefix(u.GetName(), m.Name+"-")
-	key := SigningKeys[suffix]
+	return named && hasField(u, SigningKeys[suffix])
+}
+
+// hasField reports whether a manifest is a Secret with a key.
+func hasField(u *unstructured.Unstructured, key string) bool {
 	hasKey := nested.Field(u.Object, "data", key) != nil || nested.Field(u.Object, "stringData", key) != nil
-	return u.GetAPIVersion() == "v1" && u.GetKind() == "Secret" && named && hasKey
+	return u.GetAPIVersion() == "v1" && u.GetKind() == "Secret" && hasKey
 }

@@ -22,6 +22,8 @@ type provider struct {
 	secretRefs, refs []string
 	// generated are the suffixes of Secrets that the provider creates for an object.
 	generated []string
+	// nameLabels have the name of a cluster, or of its control plane, on the objects that the provider creates for it.
+	nameLabels []string
 	// existing are fields that select existing resources, or whose names are unique only within a
 	// cluster. A drill keeps them.
 	existing []string
@@ -49,6 +51,7 @@ var known = merge([]provider{
 	{ // Cluster API v1.14.2 and its in-cluster IPAM provider
 		clusterScoped: []string{"ExtensionConfig", "GlobalInClusterIPPool"},
 		generated:     []string{"-kubeconfig", "-ca"},
+		nameLabels:    []string{"cluster.x-k8s.io/cluster-name"},
 		claims:        []field{{is: endpoint, path: "controlPlaneEndpoint.host"}, {is: address, path: "spec.addresses"}},
 	},
 	{ // The Services of hosted control planes, which are on the management cluster. These fields end the keys of annotations.
@@ -184,7 +187,7 @@ var known = merge([]provider{
 		},
 	},
 	{ // Kamaji, commit b26279a after v0.20.0
-		generated: []string{"-admin-kubeconfig"},
+		generated: []string{"-admin-kubeconfig"}, nameLabels: []string{"kamaji.clastix.io/name"},
 		claims: []field{
 			{path: "dataStoreSchema"}, {path: "dataStoreUsername"}, // it deletes both with the control plane
 			{is: endpoint, path: "network.serviceAddress"}, {is: endpoint, path: "network.advertiseAddress"},
@@ -205,13 +208,18 @@ func BorrowsSecrets(kind string) bool { return slices.Contains(known.borrowers, 
 // IsGenerated reports whether a provider creates a Secret with this suffix after the name of one of its objects.
 func IsGenerated(suffix string) bool { return slices.Contains(known.generated, suffix) }
 
+// IsLabeledFor reports whether labels say that a provider has created an object for a cluster.
+func IsLabeledFor(cluster string, labels map[string]string) bool {
+	return slices.ContainsFunc(known.nameLabels, func(key string) bool { return labels[key] == cluster })
+}
+
 // merge returns one entry for all providers. The variables of a ClusterClass have the same field
 // names, and do not tell their provider.
 func merge(providers []provider) (all provider) {
 	for _, p := range providers {
 		all.clusterScoped, all.external = append(all.clusterScoped, p.clusterScoped...), append(all.external, p.external...)
 		all.clusterOwned, all.released = append(all.clusterOwned, p.clusterOwned...), append(all.released, p.released...)
-		all.borrowers = append(all.borrowers, p.borrowers...)
+		all.borrowers, all.nameLabels = append(all.borrowers, p.borrowers...), append(all.nameLabels, p.nameLabels...)
 		all.secretRefs, all.refs = append(all.secretRefs, p.secretRefs...), append(all.refs, p.refs...)
 		all.generated, all.existing = append(all.generated, p.generated...), append(all.existing, p.existing...)
 		all.needEndpoint, all.claims = append(all.needEndpoint, p.needEndpoint...), append(all.claims, p.claims...)

@@ -96,6 +96,9 @@ func (r *Rebuilder) verify(ctx context.Context, a action.Attempt) (any, error) {
 	if err := r.promoteStandby(ctx, a.Observation, m, target, a.Tell); err != nil {
 		return nil, err
 	}
+	if err := r.addOnsInstalled(ctx, a.Observation); err != nil {
+		return a.Previous, err
+	}
 	v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, func(p engine.ApplyProgress) { a.Tell(progressOf(p)) })
 	if err != nil {
 		return nil, err
@@ -106,6 +109,18 @@ func (r *Rebuilder) verify(ctx context.Context, a action.Attempt) (any, error) {
 		c.checks, err = r.ownChecks(run, m, target, a.Tell).All(ctx, run.Status.Pinned.Plan.Verify.Checks)
 	}
 	return c, err
+}
+
+// addOnsInstalled returns an error while a chart of the cluster's add-ons is missing. A failover must not wait for a chart server.
+func (r *Rebuilder) addOnsInstalled(ctx context.Context, o recovery.Observation) error {
+	if recovery.FailsOver(o.Run) {
+		return nil
+	}
+	clusters, err := r.ofTarget(ctx, o)
+	if err != nil {
+		return err
+	}
+	return clusters.Catalog().AddOnsInstalled(ctx, capi.Incarnation{Namespace: o.Run.Namespace, Name: o.Run.Status.Target.Name})
 }
 
 func (r *Rebuilder) ownChecks(

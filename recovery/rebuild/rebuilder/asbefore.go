@@ -52,7 +52,11 @@ func (r *Rebuilder) compareWithOld(ctx context.Context, a action.Attempt) (any, 
 	if c.before != nil {
 		c.missing, c.mayCome, c.err = r.missing(bounded, a.Observation, c.before)
 	}
-	waits := r.Clock.Since(a.Run.Status.RecoveredAt.Time) < settleTimeout
+	since := a.Run.Status.RecoveredAt
+	if register := recovery.Entered(a.Run, v1beta1.PhaseRegister); register != nil && register.FinishedAt != nil {
+		since = register.FinishedAt
+	}
+	waits := r.Clock.Since(since.Time) < settleTimeout
 	switch {
 	case waits && c.err != nil && c.before != nil:
 		return c, errors.New(c.err.Error()) // a Fault would fail the run
