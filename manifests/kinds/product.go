@@ -185,6 +185,8 @@ type Facts struct {
 	HostPattern *regexp.Regexp `json:"hostPattern"`
 	// Admits are the paths of the kinds or resources whose new objects a policy checks, changes or generates others for.
 	Admits []Path `json:"admits"`
+	// Mutations are the paths of the parts of such a policy that change objects.
+	Mutations []Path `json:"mutations"`
 
 	// Servers are the paths of the addresses that must answer before an object becomes ready.
 	Servers []Path `json:"servers"`

@@ -123,7 +123,7 @@ func (c *Contents) handMade(l *verify.Live) []Field {
 
 // unrecorded returns the changed fields of a namespace's default ServiceAccount. Kubernetes
 // creates it with only a name, and the API server keeps no managedFields for such an object. So a field
-// counts as that of a policy if one for ServiceAccounts names it.
+// counts as that of a policy if one for ServiceAccounts sets it.
 func unrecorded(l *verify.Live, inGit []manifests.Object) []Field {
 	if l.Reason != verify.BornWithNamespace || l.ID.Kind != "ServiceAccount" || l.Object == nil || len(l.Writers) > 0 {
 		return nil
@@ -136,7 +136,7 @@ func unrecorded(l *verify.Live, inGit []manifests.Object) []Field {
 		if keys, isMap := value.(map[string]any); isMap {
 			names = slices.Collect(maps.Keys(keys))
 		}
-		if set && !slices.ContainsFunc(inGit, func(o manifests.Object) bool { return admitsAccounts(o) && namesAll(o, names) }) {
+		if set && !slices.ContainsFunc(inGit, func(o manifests.Object) bool { return admitsAccounts(o) && setsAll(o, names) }) {
 			out = append(out, Field{Path: strings.Join(path, ".")})
 		}
 	}
@@ -151,9 +151,14 @@ func admitsAccounts(policy manifests.Object) bool {
 	})
 }
 
-func namesAll(policy manifests.Object, names []string) bool {
-	spec := fmt.Sprint(policy.Object["spec"])
-	return !slices.ContainsFunc(names, func(name string) bool { return !strings.Contains(spec, name) })
+// setsAll reports whether the mutations of a policy mention each name. A policy that only demands a field does not restore it.
+func setsAll(policy manifests.Object, names []string) bool {
+	var mutations []map[string]any
+	for _, at := range kinds.Of(policy.GroupKind()).Mutations {
+		mutations = append(mutations, at.Maps(policy.Object)...)
+	}
+	written := fmt.Sprint(mutations)
+	return !slices.ContainsFunc(names, func(name string) bool { return !strings.Contains(written, name) })
 }
 
 // shortLived kinds are replaced all the time.

@@ -99,6 +99,11 @@ func TestWhatKyvernoMakes(t *testing.T) {
 	if lost := judgedWith(loss.Rules{}, objects(policy("zone")), account, generated); len(lost) != 1 {
 		t.Errorf("with a policy for another label, %v are lost", lost)
 	}
+	demanding := resource("kyverno.io/v1 ClusterPolicy tenants",
+		content("spec: {rules: [{match: {resources: {kinds: [ServiceAccount]}}, validate: {pattern: {metadata: {labels: {team: '?*'}}}}}]}"))
+	if lost := judgedWith(loss.Rules{}, objects(demanding), account, generated); len(lost) != 1 {
+		t.Errorf("with a policy that only demands the label, %v are lost", lost)
+	}
 	if lost := judgedWith(loss.Rules{}, nil, account, generated); len(lost) != 2 {
 		t.Errorf("without the policy, %v are lost", lost)
 	}

@@ -41,12 +41,11 @@ func Pitfalls(warnings []manifests.Problem, offline bool) (faults []manifests.Pr
 			rest = append(rest, w.Message)
 			continue
 		}
-		switch {
-		case w.Err != nil:
-		case w.Unchecked() && offline:
-			w.Err = errors.Join(errChartSkipped, manifests.Offline)
-		case w.Unchecked():
+		if w.Err == nil && w.Unchecked() {
 			w.Err = errChartSkipped
+			if offline {
+				w.Err = errors.Join(w.Err, manifests.Offline)
+			}
 		}
 		faults = append(faults, w)
 	}

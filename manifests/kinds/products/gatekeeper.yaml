@@ -7,6 +7,7 @@ controllers:
 kinds:
   - match: ["*.mutations.gatekeeper.sh"]
     admits: [spec.applyTo.kinds, spec.match.kinds.kinds]
+    mutations: [spec]
   - match: ["*.mutations.gatekeeper.sh", "*.constraints.gatekeeper.sh"]
     health:
       rules:

@@ -7,8 +7,10 @@ controllers:
 kinds:
   - match: [ClusterPolicy.kyverno.io, Policy.kyverno.io]
     admits: [spec.rules.match.resources.kinds, spec.rules.match.any.resources.kinds, spec.rules.match.all.resources.kinds]
+    mutations: [spec.rules.mutate]
   - match: ["*MutatingPolicy.policies.kyverno.io", "*GeneratingPolicy.policies.kyverno.io"]
     admits: [spec.matchConstraints.resourceRules.resources]
+    mutations: [spec.mutations]
   - match: ["*Policy.policies.kyverno.io"]
     except: ["*DeletingPolicy.policies.kyverno.io"]
     health:
