@@ -47,6 +47,7 @@ var providerKinds = []schema.GroupVersionKind{InfraClusterKind, MachineTemplateK
 // otherKinds are served, but a test that wants Refloat to find them has to create their definitions.
 var otherKinds = []schema.GroupVersionKind{
 	{Group: "addons.cluster.x-k8s.io", Version: "v1beta2", Kind: "ClusterResourceSet"},
+	{Group: "addons.cluster.x-k8s.io", Version: "v1alpha1", Kind: "HelmReleaseProxy"},
 	{Group: "ipam.metal3.io", Version: "v1alpha1", Kind: "IPPool"},
 	{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2", Kind: "HetznerCluster"},
 }

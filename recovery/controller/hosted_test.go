@@ -1,0 +1,84 @@
+package controller
+
+import (
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+)
+
+// waitsFor reconciles until a run waits for something with this text.
+func (w *world) waitsFor(name, text string) {
+	w.t.Helper()
+	w.until(name, text, func(run *v1beta1.RecoveryRun) bool {
+		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, text)
+	})
+}
+
+// withSlowLoadBalancer returns a world in which a cloud has yet to release the load balancer of a hosted control plane.
+func withSlowLoadBalancer(t *testing.T) *world {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	cluster := w.existing(earlier)
+	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{
+		Namespace: namespace, Name: "api-server", Labels: map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
+		Finalizers: []string{"service.kubernetes.io/load-balancer-cleanup"},
+	}}
+	w.must(w.store.Store.Create(t.Context(), service))
+	w.must(w.store.Store.Delete(t.Context(), service))
+	return w
+}
+
+func TestTeardownWaitsForAHostedLoadBalancer(t *testing.T) {
+	w := withSlowLoadBalancer(t)
+	w.requestRun("down", v1beta1.OperationTeardown)
+	w.waitsFor("down", "leftovers to be deleted: Service api-server")
+}
+
+func TestFailoverLeavesAHostedLoadBalancer(t *testing.T) {
+	w := withSlowLoadBalancer(t)
+	w.requestRun("over", v1beta1.OperationFailover)
+	w.succeeds("over")
+}
+
+// pendingAddOn creates the record of a chart that the Helm add-on provider has yet to install in a cluster.
+func (w *world) pendingAddOn(cluster string) *unstructured.Unstructured {
+	w.t.Helper()
+	definition := metav1.ObjectMeta{Name: "helmreleaseproxies.addons.cluster.x-k8s.io"}
+	w.must(w.store.Store.Create(w.t.Context(), &apiextensionsv1.CustomResourceDefinition{ObjectMeta: definition}))
+	proxy := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "addons.cluster.x-k8s.io/v1alpha1", "kind": "HelmReleaseProxy"}}
+	proxy.SetNamespace(namespace)
+	proxy.SetName("network")
+	proxy.SetLabels(map[string]string{clusterv1.ClusterNameLabel: cluster})
+	w.must(w.store.Store.Create(w.t.Context(), proxy))
+	return proxy
+}
+
+func TestRebuildWaitsForItsAddOns(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	proxy := w.pendingAddOn("dev")
+	w.requestRun("up", v1beta1.OperationRebuild)
+	w.waitsFor("up", "network is not installed yet")
+
+	proxy.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "Ready", "status": "True"}}}
+	w.must(w.store.Store.Update(t.Context(), proxy))
+	w.succeeds("up")
+}
+
+func TestFailoverDoesNotWaitForAddOns(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	w.existing(earlier)
+	w.pendingAddOn("spare")
+	w.requestRun("over", v1beta1.OperationFailover)
+	w.succeeds("over")
+}
