@@ -88,7 +88,7 @@ var hostedKinds = []schema.GroupVersionKind{
 	corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim"), corev1.SchemeGroupVersion.WithKind("Service"),
 }
 
-// listHosted is like listAll, but missing rights are no error, because only a hosted control plane needs them.
+// listHosted is like listAll, but missing rights are no error, because an import reads as its user. Entitled demands them of a run.
 func (c *Catalog) listHosted(ctx context.Context, kinds []schema.GroupVersionKind, namespace string) ([][]*proof.Object, error) {
 	lists, err := c.listAll(ctx, kinds, namespace)
 	if apierrors.IsForbidden(err) {

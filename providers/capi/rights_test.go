@@ -31,6 +31,7 @@ func TestEntitled(t *testing.T) {
 		"a kind that may not be listed":       {denied: []string{"list fakeclusters"}, bare: true, want: "system:serviceaccount:refloat-system:refloat-destroyer may not list fakeclusters.infrastructure.cluster.x-k8s.io in namespace fleet, which a run needs. Nothing was deleted. Allow it in a ClusterRole with the label refloat.dev/aggregate-to-destroyer=true"},
 		"a kind that may not be created":      {denied: []string{"create fakecontrolplanes", "patch fakecontrolplanes"}, want: "may not create fakecontrolplanes.controlplane.cluster.x-k8s.io, patch fakecontrolplanes.controlplane.cluster.x-k8s.io in"},
 		"creation, when nothing is created":   {denied: []string{"create fakecontrolplanes"}, bare: true},
+		"the parts of a hosted control plane": {denied: []string{"list services"}, bare: true, want: "may not list services in namespace fleet"},
 		"the condition":                       {denied: []string{"patch clusters/status"}, want: "may not patch clusters/status.cluster.x-k8s.io"},
 	} {
 		t.Run(name, func(t *testing.T) {
