@@ -55,6 +55,9 @@ test-real: ## Run e2e/real/SUITE with real programs, which it installs; without 
 
 # The folders of CASES. Their tests have the build tag cases, and names that begin with TestPublished.
 PUBLISHED := kube-prometheus online-boutique flux-example providers/templates new-releases/gateway-api
+# The folder charts is optional, because its archives take long to collect. Its tests begin with TestRealCharts.
+HAS_CHARTS = $(wildcard $(CASES)/charts)
+CASE_TESTS = ^Test(Published$(if $(HAS_CHARTS),|RealCharts))
 
 test-cases: ## Run the tests on files that other projects publish, in CASES=DIR
 	$(if $(CASES),,$(error CASES is not set: run make test-cases CASES=DIR, where DIR has the folders $(PUBLISHED)))
@@ -62,8 +65,8 @@ test-cases: ## Run the tests on files that other projects publish, in CASES=DIR
 		$(error $(CASES)/$(folder) is missing or empty: CONTRIBUTING.md says what CASES must contain)))
 	@$(PREPARE)
 	@status=0; for dir in $$(find . -name published_test.go -exec dirname {} +); do \
-		CASES="$(abspath $(CASES))" $(GO) -C $$dir test -vet=off -tags cases,e2e -count=1 -timeout 30m -run '^TestPublished' . || status=1; \
-	done; exit $$status
+		CASES="$(abspath $(CASES))" $(GO) -C $$dir test -vet=off -tags cases,e2e -count=1 -timeout 30m -run '$(CASE_TESTS)' . || status=1; \
+	done; $(if $(HAS_CHARTS),,echo 'The corpus of charts was not run: $(CASES)/charts is missing.';) exit $$status
 
 chaos-bugs: ## Seed deliberate bugs and show that the fault harness catches each
 	@$(PREPARE)
