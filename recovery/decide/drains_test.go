@@ -113,7 +113,7 @@ func TestRecordDrain(t *testing.T) {
 		t.Errorf("drained: %+v", record)
 	}
 	o.Cluster = recovery.Cluster{}
-	if d := teardown.DeleteCluster(o, o.Run.Status.Previous); d.Action != recovery.Advance || !strings.Contains(d.Message, "check for leftovers (1): Volume csi vol-1") {
+	if d := teardown.DeleteCluster(o, o.Run.Status.Previous); d.Action != recovery.Advance || !strings.Contains(d.Message, "released; kept on purpose (1): Volume csi vol-1") {
 		t.Errorf("%+v", d)
 	}
 

@@ -236,12 +236,19 @@ func drainMessage(record *v1beta1.DrainRecord) string {
 		return ""
 	}
 	s := "; drain: " + record.Message
-	if record.LeftCount > 0 {
-		var names []string
-		for _, l := range record.Left {
-			names = append(names, l.Kind+" "+l.ID)
+	var kept, leaked []string
+	for _, l := range record.Left {
+		if l.Kept {
+			kept = append(kept, l.Kind+" "+l.ID)
+		} else {
+			leaked = append(leaked, l.Kind+" "+l.ID)
 		}
-		s += fmt.Sprintf("; check for leftovers (%d): %s", record.LeftCount, recovery.Some(names))
+	}
+	if n := int(record.LeftCount) - len(kept); n > 0 {
+		s += fmt.Sprintf("; check for leftovers (%d): %s", n, recovery.Some(leaked))
+	}
+	if len(kept) > 0 {
+		s += fmt.Sprintf("; kept on purpose (%d): %s", len(kept), recovery.Some(kept))
 	}
 	return s
 }

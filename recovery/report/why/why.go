@@ -260,6 +260,9 @@ func otherwise(run *v1beta1.RecoveryRun, left time.Duration) string {
 	if recovery.PhaseOf(run) == v1beta1.PhaseFence && recovery.FailsOver(run) {
 		return fmt.Sprintf("; otherwise Refloat asks for your decision in %s", text.Duration(max(left, 0)))
 	}
+	if w := run.Status.Waiting; w != nil && w.Reason == v1beta1.ReasonReleasing {
+		return ", or when the drain ends at its time limit"
+	}
 	if left <= 0 {
 		return "; the time limit has passed, so the run fails at the next check"
 	}

@@ -171,7 +171,7 @@ func TestExplain(t *testing.T) {
 		"a class that others need": {fails(notDeleted(in(teardown, v1beta1.PhasePreflight)), "ClassInUse", "Cluster fleet/b uses it"), why.Refused,
 			"Cluster fleet/b", "was not touched", "kubectl patch clusterclass NAME -n fleet"},
 		"a volume": {waitsBecause(in(teardown, v1beta1.PhaseTeardown), "Releasing", "PersistentVolumeClaim shop/db to be released"), why.Waiting,
-			"PersistentVolumeClaim shop/db", "fails in", "spec.teardown.drain.timeout"},
+			"PersistentVolumeClaim shop/db", "the drain ends", "spec.teardown.drain.timeout"},
 		"Flux does not stop": {waitsBecause(in(teardown, v1beta1.PhaseTeardown), "Stopping", "Deployment flux-system/kustomize-controller to stop"), why.Waiting,
 			"kustomize-controller", "fails in", "kubectl get pods"},
 		"a paused Cluster": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterPaused", "Cluster dev to be unpaused; Cluster API does not delete it while it is paused"), why.Waiting,
