@@ -119,8 +119,8 @@ func (j *sourceJob) wanted(file string) (bool, error) {
 	return (isJsonnet(file) || looksLikeManifest(file, data)) && !bytes.Contains(data, skipMarker), nil
 }
 
-// topKind matches a top-level kind field.
-var topKind = regexp.MustCompile(`(?m)^["']?kind["']?[ \t]*:`)
+// topKind matches a top-level kind field, or the start of a document that is written as JSON.
+var topKind = regexp.MustCompile(`(?m)^["']?kind["']?[ \t]*:|^(---[ \t]+)?\{[^{]`)
 
 // looksLikeManifest reports whether Argo CD would read the YAML as a manifest. It ignores other
 // files, such as values, even if they contain something with a kind.

@@ -15,7 +15,7 @@ func TestDirectories(t *testing.T) {
 		"shop/b.json":            `{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}}`,
 		"shop/skipped.yml":       "# +argocd:skip-file-rendering\n" + deployment,
 		"shop/README.md":         "apiVersion kind",
-		"shop/sub/c.yaml":        deployment,
+		"shop/sub/c.yaml":        "---\n" + `{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "c"}}`,
 		"shop/.argocd-source.x":  "",
 		"shop/sub/deep/d.yaml":   deployment,
 		"shop/sub/.git/e.yaml":   deployment,
