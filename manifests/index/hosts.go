@@ -25,6 +25,7 @@ func (h Hosts) Add(u *unstructured.Unstructured) {
 	names := kinds.Of(id.GroupKind()).Served(u.Object)
 	if id.GroupKind() == Service && nested.String(u.Object, "spec", "type") != "ExternalName" {
 		names = append(kinds.AnnotatedHosts(u.GetAnnotations()), id.Name+"."+id.Namespace)
+		names = append(names, kinds.AnnotatedAddresses(u.GetAnnotations())...)
 		for _, path := range serviceAddresses {
 			names = append(names, path.Strings(u.Object)...)
 		}

@@ -232,11 +232,20 @@ func ImageInjector(image string) *Product {
 }
 
 // AnnotatedHosts returns the DNS names that the annotations of an object request.
-func AnnotatedHosts(annotations map[string]string) (names []string) {
-	for _, key := range Collect(func(p *Product) []string { return p.HostAnnotations }) {
-		names = append(names, text.SplitList(annotations[key])...)
+func AnnotatedHosts(annotations map[string]string) []string {
+	return annotated(annotations, func(p *Product) []string { return p.HostAnnotations })
+}
+
+// AnnotatedAddresses returns the IP addresses that the annotations of an object request.
+func AnnotatedAddresses(annotations map[string]string) []string {
+	return annotated(annotations, func(p *Product) []string { return p.AddressAnnotations })
+}
+
+func annotated(annotations map[string]string, keys func(*Product) []string) (values []string) {
+	for _, key := range Collect(keys) {
+		values = append(values, text.SplitList(annotations[key])...)
 	}
-	return names
+	return values
 }
 
 // Fields are a part of an object.

@@ -51,6 +51,7 @@ func (o *declaredOrder) findDeadlocks() {
 		for _, r := range workloads.References(w.Pod) {
 			if id := manifests.NewID(r.Kind, r.Namespace(w.ID.Namespace), r.Name); required(r) {
 				check(w.Item, id, o.at(id, true), o.at(o.products.Maker(id)))
+				o.checkOwnServer(w, id)
 			}
 		}
 		if pool := o.nodePoolOf(w); pool >= 0 {
@@ -65,6 +66,32 @@ func (o *declaredOrder) findDeadlocks() {
 		}
 	}
 	o.lateNetwork(out)
+}
+
+// checkOwnServer finds a workload that needs an object which only it could deliver, such as a secret store that reads its own key.
+func (o *declaredOrder) checkOwnServer(w *index.Workload, needs manifests.ID) {
+	at := o.at(o.products.Maker(needs))
+	if _, inGit := o.Position(needs); inGit || at < 0 {
+		return
+	}
+	maker := o.Items[at]
+	for _, need := range maker.Facts().Needs {
+		for _, id := range need.IDs(maker.Raw, maker.ID.Namespace) {
+			if store := o.at(id, true); store >= 0 && o.onlyServer(w, o.Items[store]) {
+				o.graph.deadlock(w.ID, needs, "%s can never become ready: it needs %s, which reads from it through %s",
+					w.Where(), maker.Where(), o.Items[store].ID)
+			}
+		}
+	}
+}
+
+// onlyServer reports whether a workload alone is behind a Service that an object needs.
+func (s *set) onlyServer(w *index.Workload, of *index.Item) bool {
+	return slices.ContainsFunc(s.serversOf(of), func(server int) bool {
+		id := s.Items[server].ID
+		_, behind := s.Backend(map[string]any{"namespace": id.Namespace, "name": id.Name})
+		return id.GroupKind() == index.Service && len(behind) == 1 && behind[0].At == w.At
+	})
 }
 
 // awaitsHealth reports whether a run waits for the usual health of an object.
