@@ -1,5 +1,5 @@
 # All kinds in the API groups that the contract of Cluster API reserves for providers. This is
-# the only file with wildcard resources. To restrict the rights, replace it by roles with the
+# the only file with wildcards. To restrict the rights, replace it by roles with the
 # same labels that name the kinds of your providers.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -43,3 +43,7 @@ rules:
   - apiGroups: [clusterctl.cluster.x-k8s.io, operator.cluster.x-k8s.io]
     resources: ["*"]
     verbs: [list, watch]
+  # A provider can make a Cluster the owner of any kind, and a deletion waits for those objects. Refloat only requests metadata.
+  - apiGroups: ["*"]
+    resources: ["*"]
+    verbs: [list]

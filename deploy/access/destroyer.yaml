@@ -21,6 +21,12 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims, services]
     verbs: [list, watch]
+  - apiGroups: [networking.k8s.io]
+    resources: [ingresses]
+    verbs: [list]
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    verbs: [list]
   # A Metal3 address pool that names a Cluster is deleted with it, so Refloat then refuses the deletion.
   - apiGroups: [ipam.metal3.io]
     resources: [ippools]

@@ -19,6 +19,12 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims, services]
     verbs: [list]
+  - apiGroups: [networking.k8s.io]
+    resources: [ingresses]
+    verbs: [list]
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    verbs: [list]
   # Shared objects that published templates contain. A rebuild needs them to exist.
   - apiGroups: [ipam.metal3.io]
     resources: [ippools]
@@ -49,8 +55,8 @@ rules:
   - apiGroups: [addons.cluster.x-k8s.io, ipam.cluster.x-k8s.io]
     resources: ["*"]
     verbs: [get, list, create, patch, delete]
-  # The inventories of clusterctl and of the Cluster API operator.
-  - apiGroups: [clusterctl.cluster.x-k8s.io, operator.cluster.x-k8s.io]
+  # A provider can make a Cluster the owner of any kind, and a deletion waits for those objects. Refloat only requests metadata.
+  - apiGroups: ["*"]
     resources: ["*"]
     verbs: [list]
 ---

@@ -63,37 +63,50 @@ func (c *Catalog) readLive(ctx context.Context, namespace string) template.ReadL
 
 // kinds lists the namespaced kinds that Contents reads.
 func (c *Catalog) kinds(ctx context.Context) ([]schema.GroupVersionKind, error) {
+	defined, err := c.definedKinds(ctx, func(definition, group string) bool {
+		return template.InClusterAPI(group) || template.IsClusterOwned(definition)
+	})
+	if err != nil {
+		return nil, err
+	}
+	core := []schema.GroupVersionKind{corev1.SchemeGroupVersion.WithKind("Secret"), corev1.SchemeGroupVersion.WithKind("ConfigMap")}
+	return append(core, defined...), nil
+}
+
+// definedKinds returns the namespaced kinds of the wanted CRDs. With an error, it returns those that it could look up.
+func (c *Catalog) definedKinds(ctx context.Context, wanted func(definition, group string) bool) ([]schema.GroupVersionKind, error) {
 	definitions := &metav1.PartialObjectMetadataList{}
 	definitions.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
 	if err := c.lister.List(ctx, definitions); err != nil {
 		return nil, fmt.Errorf("list CustomResourceDefinitions: %w", err)
 	}
-	kinds := []schema.GroupVersionKind{corev1.SchemeGroupVersion.WithKind("Secret"), corev1.SchemeGroupVersion.WithKind("ConfigMap")}
-	mapper := c.client.RESTMapper()
+	var kinds []schema.GroupVersionKind
+	var failed error
 	for _, definition := range definitions.Items {
-		resource, group, _ := strings.Cut(definition.Name, ".")
-		if !template.InClusterAPI(group) && !template.IsClusterOwned(definition.Name) {
+		if _, group, _ := strings.Cut(definition.Name, "."); !wanted(definition.Name, group) {
 			continue
 		}
-		gvk, err := mapper.KindFor(schema.GroupVersionResource{Group: group, Resource: resource})
-		if meta.IsNoMatchError(err) { // the mapper discovers a new version of a known API group only if it is asked for that version
-			gvk, err = c.definedBy(ctx, definition.Name)
-		}
+		mapping, err := c.mappingOf(ctx, definition.Name)
 		if err != nil {
-			return nil, fmt.Errorf("look up %s: %w", definition.Name, err)
-		}
-		if gvk.Empty() {
-			continue
-		}
-		mapping, err := mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
-		if err != nil {
-			return nil, fmt.Errorf("look up %s: %w", gvk, err)
-		}
-		if mapping.Scope.Name() == meta.RESTScopeNameNamespace {
-			kinds = append(kinds, gvk)
+			failed = cmp.Or(failed, fmt.Errorf("look up %s: %w", definition.Name, err))
+		} else if mapping != nil && mapping.Scope.Name() == meta.RESTScopeNameNamespace {
+			kinds = append(kinds, mapping.GroupVersionKind)
 		}
 	}
-	return kinds, nil
+	return kinds, failed
+}
+
+// mappingOf returns the kind and the scope of a CRD; nil if it is gone, or serves nothing.
+func (c *Catalog) mappingOf(ctx context.Context, definition string) (*meta.RESTMapping, error) {
+	mapper := c.client.RESTMapper()
+	gvk, err := mapper.KindFor(schema.ParseGroupResource(definition).WithVersion(""))
+	if meta.IsNoMatchError(err) { // the mapper discovers a new version of a known API group only if it is asked for that version
+		gvk, err = c.definedBy(ctx, definition)
+	}
+	if err != nil || gvk.Empty() {
+		return nil, err
+	}
+	return mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
 }
 
 // definedBy returns the kind of a CRD in a version that it serves. It is empty if the CRD is gone, or serves nothing.

@@ -39,8 +39,6 @@ type Item struct {
 	// InUse is true for a ClusterClass that other Clusters use. It cannot be deleted until they
 	// stop using it.
 	InUse bool
-	// Hosted is true for a claim or Service of a hosted control plane.
-	Hosted bool
 	// Message is the condition that explains why the deletion is blocked, if any.
 	Message string
 	// Reason classifies Message, if there is a reason of v1beta1.Waiting for it.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"slices"
 	"strings"
 	"testing"
 
@@ -103,14 +102,25 @@ cluster.x-k8s.io/cluster-name: shop, helmreleaseproxy.addons.cluster.x-k8s.io/he
 	claim := create(`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: etcd-data-kmc-shop-etcd-0,
 labels: {cluster.x-k8s.io/cluster-name: shop}}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
 	says(obstacles("shop"), "etcd-data-kmc-shop-etcd-0 outlives Cluster default/shop")
-	service := create(`{apiVersion: v1, kind: Service, metadata: {name: shop, labels: {kamaji.clastix.io/name: shop},
-finalizers: [service.kubernetes.io/load-balancer-cleanup]}, spec: {type: LoadBalancer, ports: [{port: 6443}]}}`)
-	succeed(t, newClient().Delete(ctx, claim), newClient().Delete(ctx, service))
+	succeed(t, newClient().Delete(ctx, claim))
 	says(obstacles("shop"), "")
-	succeed(t, newClient().Delete(ctx, create(`{apiVersion: v1, kind: Service, metadata: {name: foreign, labels: {env: shop},
-finalizers: [example.com/a]}, spec: {ports: [{port: 80}]}}`)))
-	parts, err := clusters.Catalog().Leftovers(ctx, shop)
-	if parts = slices.DeleteFunc(parts, func(i capi.Item) bool { return !i.Goes() }); len(parts) != 2 {
+
+	define("Plane", "planes", "hosted.example.com", "v1", "Namespaced")
+	const held = "finalizers: [example.com/a]"
+	const service = "{apiVersion: v1, kind: Service, metadata: {name: %s, " + held + ", %s}, spec: {ports: [{port: 443}]}}"
+	owned := create(cluster, "owned")
+	inc := capi.Incarnation{Namespace: "default", Name: "owned", UID: owned.GetUID()}
+	between := create("{apiVersion: hosted.example.com/v1, kind: Plane, metadata: {name: between, %s}}", owner(owned))
+	unknown := create("{apiVersion: hosted.example.com/v1, kind: Plane, metadata: {name: unknown, "+held+", %s}}", owner(between))
+	create(service, "api", owner(unknown))
+	released := create(service, "released", owner(unknown))
+	create(service, "shared", strings.Replace(owner(unknown), "}]", "}, ", 1)+strings.TrimPrefix(owner(dev), "ownerReferences: ["))
+	create(service, "foreign", owner(dev))
+	dependents, err := clusters.Catalog().Dependents(ctx, inc)
+	released.SetOwnerReferences(nil)
+	succeed(t, err, newClient().Update(ctx, released))
+	parts, err := clusters.Catalog().Leftovers(ctx, inc, dependents)
+	if want := "[Plane unknown (finalizer example.com/a) Service api (finalizer example.com/a)]"; fmt.Sprint(parts) != want {
 		t.Errorf("the deletion waits for %v: %v", parts, err)
 	}
 
@@ -134,7 +144,7 @@ finalizers: [example.com/a]}, spec: {ports: [{port: 80}]}}`)))
 	says(obstacles("new", strings.Replace(fmt.Sprintf(kamaji, "missing"), "prod", "new", 1)), "DataStore missing, which does not exist")
 	create("{apiVersion: v1, kind: Secret, metadata: {name: gone-ca, %s}}", owner(tenant))
 	succeed(t, newClient().Delete(ctx, tenant))
-	left, err := clusters.Catalog().Leftovers(ctx, capi.Incarnation{Namespace: "default", Name: "gone"})
+	left, err := clusters.Catalog().Leftovers(ctx, capi.Incarnation{Namespace: "default", Name: "gone"}, nil)
 	if len(left) != 1 || !left[0].Goes() || !strings.Contains(left[0].String(), "TenantControlPlane gone (finalizer example.com/a) still exists") {
 		t.Errorf("left: %v, %v", left, err)
 	}

@@ -83,38 +83,10 @@ func (c *Catalog) classUsers(ctx context.Context, inc Incarnation) (map[string]s
 	return users, nil
 }
 
-// hostedKinds are the parts of a hosted control plane that cost money or hold its data.
-var hostedKinds = []schema.GroupVersionKind{
-	corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim"), corev1.SchemeGroupVersion.WithKind("Service"),
-}
-
-// listHosted is like listAll, but missing rights are no error, because an import reads as its user. Entitled demands them of a run.
-func (c *Catalog) listHosted(ctx context.Context, kinds []schema.GroupVersionKind, namespace string) ([][]*proof.Object, error) {
-	lists, err := c.listAll(ctx, kinds, namespace)
-	if apierrors.IsForbidden(err) {
-		return lists, nil
-	}
-	return lists, err
-}
-
-// hostedParts returns the objects of hostedKinds that are being deleted and have the label of a cluster. Their owners are gone by then.
-func (c *Catalog) hostedParts(ctx context.Context, inc Incarnation) (items []Item, _ error) {
-	lists, err := c.listHosted(ctx, hostedKinds, inc.Namespace)
-	for n, gvk := range hostedKinds {
-		for _, o := range lists[n] {
-			if o.DeletionTimestamp != nil && template.IsLabeledFor(inc.Name, o.Labels) {
-				item := itemOf(&metav1.PartialObjectMetadata{ObjectMeta: o.ObjectMeta}, gvk)
-				item.Hosted = true
-				items = append(items, item)
-			}
-		}
-	}
-	return items, err
-}
-
 // noClaimStays returns a RefusedError if a claim of a cluster's etcd has no owner, because the next cluster would find it.
 func (c *Checks) noClaimStays(ctx context.Context, inc Incarnation) error {
-	lists, err := c.catalog.listHosted(ctx, hostedKinds[:1], inc.Namespace)
+	// An import reads as its user, who may lack the right. Entitled demands it of a run.
+	lists, err := c.catalog.listAllowed(ctx, []schema.GroupVersionKind{claimKind}, inc.Namespace)
 	for _, claim := range lists[0] {
 		stays := len(claim.OwnerReferences) == 0 && claim.DeletionTimestamp == nil
 		if stays && strings.Contains(claim.Name, "etcd") && template.IsLabeledFor(inc.Name, claim.Labels) {
@@ -125,14 +97,14 @@ func (c *Checks) noClaimStays(ctx context.Context, inc Incarnation) error {
 	return err
 }
 
-// Leftovers returns the Contents of an incarnation whose Cluster is gone, and the last parts of a hosted control plane.
+// Leftovers returns the Contents of an incarnation whose Cluster is gone, and those of its Dependents that remain.
 // If another Cluster uses a ClusterClass among them, the item names it.
-func (c *Catalog) Leftovers(ctx context.Context, inc Incarnation) ([]Item, error) {
+func (c *Catalog) Leftovers(ctx context.Context, inc Incarnation, dependents []corev1.ObjectReference) ([]Item, error) {
 	isClass := func(i Item) bool { return i.gvk.GroupKind() == template.ClassKind.GroupKind() }
 	items, err := c.Contents(ctx, inc)
-	hosted, errHosted := c.hostedParts(ctx, inc)
-	items = append(items, hosted...)
-	if err := cmp.Or(err, errHosted); err != nil || !slices.ContainsFunc(items, isClass) {
+	remaining, errRemaining := c.remaining(ctx, inc.Namespace, dependents)
+	items = append(items, remaining...)
+	if err := cmp.Or(err, errRemaining); err != nil || !slices.ContainsFunc(items, isClass) {
 		return items, err
 	}
 	users, err := c.classUsers(ctx, inc)

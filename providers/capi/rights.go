@@ -54,7 +54,7 @@ func (c *Checks) needs(kinds []schema.GroupVersionKind, m *template.Manifests) (
 	planner = []Right{RightTo("clusters.cluster.x-k8s.io", "get", "list")}
 	applier = []Right{RightTo("secrets", "get")}
 	destroyer = []Right{RightTo("clusters.cluster.x-k8s.io", "list", "patch", "delete")}
-	for _, gvk := range slices.Concat(kinds, hostedKinds) {
+	for _, gvk := range slices.Concat(kinds, builtinKinds) {
 		if resource, served := c.resourceOf(gvk); served {
 			destroyer = append(destroyer, Right{resource, []string{"list"}})
 		}

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
@@ -21,31 +22,29 @@ func (w *world) waitsFor(name, text string) {
 	})
 }
 
-// withSlowLoadBalancer returns a world in which a cloud has yet to release the load balancer of a hosted control plane.
-func withSlowLoadBalancer(t *testing.T) *world {
-	w := newWorld(t)
-	w.plan(nil)
-	w.other()
-	cluster := w.existing(earlier)
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{
-		Namespace: namespace, Name: "api-server", Labels: map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
-		Finalizers: []string{"service.kubernetes.io/load-balancer-cleanup"},
-	}}
-	w.must(w.store.Store.Create(t.Context(), service))
-	w.must(w.store.Store.Delete(t.Context(), service))
-	return w
-}
+func TestDeletionWaitsForWhatTheClusterOwned(t *testing.T) {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationFailover} {
+		t.Run(string(operation), func(t *testing.T) {
+			w := newWorld(t)
+			w.plan(nil)
+			w.other()
+			cluster := w.existing(earlier)
+			owner := metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}
+			service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{
+				Namespace: namespace, Name: "api-server", OwnerReferences: []metav1.OwnerReference{owner},
+				Finalizers: []string{"service.kubernetes.io/load-balancer-cleanup"},
+			}}
+			w.must(w.store.Store.Create(t.Context(), service))
+			w.requestRun("run", operation)
+			w.waitsFor("run", "leftovers to be deleted: Service api-server")
 
-func TestTeardownWaitsForAHostedLoadBalancer(t *testing.T) {
-	w := withSlowLoadBalancer(t)
-	w.requestRun("down", v1beta1.OperationTeardown)
-	w.waitsFor("down", "leftovers to be deleted: Service api-server")
-}
-
-func TestFailoverLeavesAHostedLoadBalancer(t *testing.T) {
-	w := withSlowLoadBalancer(t)
-	w.requestRun("over", v1beta1.OperationFailover)
-	w.succeeds("over")
+			w.must(w.store.Store.Get(t.Context(), client.ObjectKeyFromObject(service), service))
+			service.Finalizers = nil
+			w.must(w.store.Store.Update(t.Context(), service))
+			w.must(client.IgnoreNotFound(w.store.Store.Delete(t.Context(), service)))
+			w.succeeds("run")
+		})
+	}
 }
 
 // pendingAddOn creates the record of a chart that the Helm add-on provider has yet to install in a cluster.

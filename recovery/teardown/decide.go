@@ -99,7 +99,7 @@ func leftovers(o recovery.Observation) recovery.Decision {
 	discard := false
 	for _, item := range o.Cluster.Leftovers {
 		switch {
-		case (item.InUse || item.Hosted) && recovery.FenceBegan(o.Run): // the fenced cluster is gone, and the failover does not wait for the rest
+		case item.InUse && recovery.FenceBegan(o.Run): // the fenced cluster is gone, and the failover does not wait for the rest
 			staying = append(staying, item.Kind+" "+item.Name)
 		case item.Goes():
 			going = append(going, item.String())

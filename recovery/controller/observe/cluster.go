@@ -63,7 +63,7 @@ func (r *Observer) cluster(ctx context.Context, run *v1beta1.RecoveryRun, phase 
 	cluster := recovery.Cluster{Observation: obs}
 	switch phase {
 	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup, v1beta1.PhaseFence:
-		err = r.remains(ctx, clusters, &cluster, access.Incarnation(run.Namespace, pinned))
+		err = r.remains(ctx, clusters, &cluster, run, access.Incarnation(run.Namespace, pinned))
 		if err == nil && !cluster.Exists && recovery.Deletes(phase) && !slices.ContainsFunc(cluster.Leftovers, capi.Item.Goes) {
 			cluster.AnswersAt, err = r.FactsOf(run.Namespace, pinned.Name).AnswersAt(ctx, pinned.UID)
 		}
@@ -88,10 +88,15 @@ func toleratesSilence(run *v1beta1.RecoveryRun, phase v1beta1.Phase) bool {
 // request for each kind.
 const blockedAfter = 3 * time.Second
 
-func (r *Observer) remains(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster, inc capi.Incarnation) error {
+func (r *Observer) remains(
+	ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster, run *v1beta1.RecoveryRun, inc capi.Incarnation,
+) error {
 	if !cluster.Exists {
-		items, err := clusters.Catalog().Leftovers(ctx, inc)
-		cluster.Leftovers = items
+		dependents, err := r.History.Dependents(ctx, run)
+		if err != nil {
+			return err
+		}
+		cluster.Leftovers, err = clusters.Catalog().Leftovers(ctx, inc, dependents)
 		return err
 	}
 	if cluster.DeletingSince.IsZero() || r.Clock.Since(cluster.DeletingSince) < blockedAfter {
