@@ -192,6 +192,7 @@ func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, curren
 	case err != nil && failed != nil && s.Loss.Preview != nil && !s.Loss.Preview.Clean():
 		return s, withRemark(err, "The cluster was compared with a recovery point, because "+skipped.Message)
 	case failed != nil && storeAtFault: // the run is refused for that reason, so it does not wait for a point
+	case err != nil && failed != nil && err.Error() == failed.Error(): // the commit is not the obstacle
 	case err != nil && failed != nil && recovery.AsFault(err) == nil:
 		// The store or the cluster may answer later, so the failure of the commit does not end the run.
 		return current, fmt.Errorf("the recovery point: %w. It is needed because %s", err, skipped.Message)
