@@ -30,7 +30,7 @@ type Running struct {
 	Sources []manifests.ID `json:"sources,omitempty"`
 	// NotInGit is true if it comes from an object that is lost with the cluster, so there is no point in waiting for it.
 	NotInGit bool `json:"notInGit,omitempty"`
-	// Declared is true if it only repeats what manifests say. The comparison with Git covers that.
+	// Declared is true if it only repeats what manifests say, which the comparison with Git covers, or if it has no source.
 	Declared bool `json:"declared,omitempty"`
 }
 
@@ -129,11 +129,13 @@ func (j *judge) census() Census {
 			}
 			continue
 		}
-		if root, _ := j.rootOf(s.objects[0]); s.inSpec && root.Name == "" {
-			continue // no commit could ever explain its absence, and the pods that need it count anyway
-		}
 		r, seen := all[s.what]
 		r.Declared = r.Declared || !seen
+		if root, _ := j.rootOf(s.objects[0]); s.inSpec && root.Name == "" {
+			// No commit could ever explain its absence, so it is never missed. But it runs, and another cluster may have traced it.
+			all[s.what] = r
+			continue
+		}
 		for _, id := range s.objects {
 			root, isSource := j.rootOf(id)
 			if isSource && !started[root] && !slices.Contains(r.Sources, root) {

@@ -86,6 +86,9 @@ func censusOfTheCluster(t *testing.T, objects []manifests.Object) {
 	ingresses := schema.GroupVersionResource{Group: "networking.k8s.io", Version: "v1", Resource: "ingresses"}
 	create(t, ingresses, "kubectl-create",
 		`{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: real, name: demo}, spec: {rules: [{host: demo.example.com}]}}`)
+	// As with the work agent of Open Cluster Management 1.3, only a plan may know where an object comes from.
+	create(t, ingresses, "work-agent",
+		`{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: real, name: hub}, spec: {rules: [{host: hub.example.com}]}}`)
 	// The StatefulSet has no replicas, so a new cluster is right not to have the claim that it has left.
 	create(t, core("persistentvolumes"), "provisioner", `{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {capacity: {storage: 1Gi},
 		accessModes: [ReadWriteOnce], storageClassName: manual, csi: {driver: ebs.csi.aws.com, volumeHandle: vol-1}}}`)
@@ -107,6 +110,10 @@ func censusOfTheCluster(t *testing.T, objects []manifests.Object) {
 	})
 	if got, _ := missing("Deployment"); !slices.Equal(got, []string{host}) {
 		t.Errorf("after a commit has removed the Deployment, %q is missing", got)
+	}
+	traced := loss.Census{"host hub.example.com": {}}
+	if got, _ := traced.Missing(census, func(manifests.ID) bool { return false }); len(got) > 0 {
+		t.Errorf("%q runs, but is missing because its source is unknown here", got)
 	}
 	if !census[host].NotInGit || census[pods].NotInGit {
 		t.Errorf("a run must wait for the pods, and not for the host: %+v", census)
