@@ -117,9 +117,10 @@ func TestActing(t *testing.T) {
 func TestWhatNoGuardReaches(t *testing.T) {
 	const class = "{apiVersion: storage.k8s.io/v1, kind: StorageClass, provisioner: x, metadata: {name: nas, annotations: {storageclass.kubernetes.io/is-default-class: '%t'}}}"
 	for in, refusal := range map[string]string{
-		deployment("d", "{hostNetwork: true, containers: [{name: c, image: keepalived}]}"):                                                                "network of its nodes",
-		deployment("d", "{hostNetwork: true, containers: [{name: c, image: prometheus/node-exporter}]}"):                                                  "",
-		deployment("d", "{hostNetwork: true, containers: [{name: c, image: node-exporter}, {name: s3, image: x, env: [{name: AWS_SECRET_ACCESS_KEY}]}]}"): "cloud credentials",
+		deployment("d", "{hostNetwork: true, containers: [{name: c, image: keepalived}]}"):                                                                           "network of its nodes",
+		deployment("d", "{hostNetwork: true, containers: [{name: c, image: prometheus/node-exporter}]}"):                                                             "",
+		deployment("d", "{hostNetwork: true, containers: [{name: c, image: node-exporter}, {name: s3, image: x, env: [{name: AWS_SECRET_ACCESS_KEY}]}]}"):            "cloud credentials",
+		"{apiVersion: v1, kind: Pod, metadata: {name: d, namespace: a, annotations: {k8s.v1.cni.cncf.io/networks: lan}}, spec: {containers: [{name: c, image: x}]}}": "k8s.v1.cni.cncf.io/networks",
 		fmt.Sprintf(class, true): "has no substitute",
 		fmt.Sprintf(class, false) + "\n---\n{apiVersion: example.com/v1, kind: Database, metadata: {name: a, namespace: a}, spec: {storage: {storageClass: nas}}}": "has no substitute",
 	} {

@@ -135,8 +135,8 @@ func (t *triage) judge(w *workload) {
 		t.refuse(w.at, "would exchange routes with real routers ("+peers(w)+")", "")
 	case p == nil:
 		why := t.access.credentials(w)
-		if why == "" && escapes(w) && !t.o.Temporary {
-			why = "runs on the network of its nodes, where no NetworkPolicy applies"
+		if network := otherNetwork(w); why == "" && network != "" && !t.o.Temporary {
+			why = "runs on " + network + ", where no NetworkPolicy applies"
 		}
 		if why != "" {
 			t.refusals = append(t.refusals, Uncovered(w.id, t.objects[w.at].Origin, why, t.stops(w)))
@@ -155,11 +155,20 @@ func (t *triage) judge(w *workload) {
 	}
 }
 
-// escapes reports whether a workload uses the network of its nodes for an unknown purpose.
-func escapes(w *workload) bool {
-	return nested.Bool(w.pod, "hostNetwork") && !slices.ContainsFunc(kinds.Controllers(), func(c *kinds.Controller) bool {
+// otherNetwork describes a network besides that of pods which a workload uses for an unknown purpose; empty if there is none.
+func otherNetwork(w *workload) string {
+	for _, key := range kinds.Collect(func(p *kinds.Product) []string { return p.NetworkAnnotations }) {
+		if w.annotations[key] != "" {
+			return "the network of its annotation " + key
+		}
+	}
+	known := slices.ContainsFunc(kinds.Controllers(), func(c *kinds.Controller) bool {
 		return c.UsesNodeNetwork && slices.ContainsFunc(workloads.Containers(w.pod), c.HasContainer)
 	})
+	if nested.Bool(w.pod, "hostNetwork") && !known {
+		return "the network of its nodes"
+	}
+	return ""
 }
 
 // peers returns the first flag of a workload that names real routers, or an empty string.

@@ -27,6 +27,8 @@ type Product struct {
 	LoadBalancers LoadBalancers `json:"loadBalancers"`
 	// PeeringFlags name real routers to exchange routes with. A drill refuses a workload that has one.
 	PeeringFlags []string `json:"peeringFlags"`
+	// NetworkAnnotations attach a pod to a network that no NetworkPolicy covers. A drill refuses an unknown workload that has one.
+	NetworkAnnotations []string `json:"networkAnnotations"`
 
 	// AddressAnnotations request fixed addresses for a Service or Gateway, separated by commas.
 	AddressAnnotations []string `json:"addressAnnotations"`
