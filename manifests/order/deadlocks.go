@@ -1,7 +1,9 @@
 package order
 
 import (
+	"cmp"
 	"fmt"
+	"net"
 	"slices"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -16,7 +18,7 @@ func (g *Graph) Stuck(existing []manifests.ID) error {
 	var stuck manifests.Problems
 	for _, d := range g.Deadlocks {
 		if d.Severity != manifests.Warning && !slices.Contains(existing, d.Missing) {
-			d.Message += ". Move the dependency to an earlier wave or unit"
+			d.Message += ". " + cmp.Or(d.Fix, "Move the dependency to an earlier wave or unit")
 			stuck = append(stuck, d)
 		}
 	}
@@ -29,6 +31,10 @@ func (g *draft) deadlock(object, needs manifests.ID, format string, args ...any)
 	if kinds.Of(needs.GroupKind()).Hosts != "" {
 		d.Severity, d.Message = manifests.Warning, d.Message+"; this assumes that no other cluster serves its host"
 	}
+	g.add(d)
+}
+
+func (g *draft) add(d manifests.Problem) {
 	if !slices.Contains(g.deadlocks, d) {
 		g.deadlocks = append(g.deadlocks, d)
 	}
@@ -78,19 +84,26 @@ func (o *declaredOrder) checkOwnServer(w *index.Workload, needs manifests.ID) {
 	for _, need := range maker.Facts().Needs {
 		for _, id := range need.IDs(maker.Raw, maker.ID.Namespace) {
 			if store := o.at(id, true); store >= 0 && o.onlyServer(w, o.Items[store]) {
-				o.graph.deadlock(w.ID, needs, "%s can never become ready: it needs %s, which reads from it through %s",
-					w.Where(), maker.Where(), o.Items[store].ID)
+				o.graph.add(manifests.Problem{
+					Object: w.ID, Missing: needs,
+					Message: fmt.Sprintf("%s can never become ready: it needs %s, which reads from it through %s", w.Where(), maker.Where(), id),
+					Fix:     "Add the Secret to spec.bootstrapSecrets or spec.keptSecrets of a RecoveryPlan.",
+				})
 			}
 		}
 	}
 }
 
-// onlyServer reports whether a workload alone is behind a Service that an object needs.
+// onlyServer reports whether a workload alone is behind a Service that an object needs. Services can share an IP address.
 func (s *set) onlyServer(w *index.Workload, of *index.Item) bool {
-	return slices.ContainsFunc(s.serversOf(of), func(server int) bool {
-		id := s.Items[server].ID
+	return slices.ContainsFunc(of.Facts().Servers, func(path kinds.Path) bool {
+		host := index.HostOf(of.Text(path))
+		id, certain := s.Hosts.Serving(host)
+		if !certain || id.GroupKind() != index.Service || net.ParseIP(host) != nil {
+			return false
+		}
 		_, behind := s.Backend(map[string]any{"namespace": id.Namespace, "name": id.Name})
-		return id.GroupKind() == index.Service && len(behind) == 1 && behind[0].At == w.At
+		return len(behind) == 1 && behind[0].At == w.At
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
@@ -51,6 +52,8 @@ type RenderRequest struct {
 	Optional []manifests.Pattern
 	// BootstrapSecrets can contain values and keys for HelmReleases and similar definitions.
 	BootstrapSecrets []gitops.BootstrapSecret
+	// KeptSecrets are written to a new cluster before its manifests.
+	KeptSecrets []manifests.ID
 	// Mirrors replace addresses in the manifests.
 	Mirrors source.Mirrors
 	// Frozen are releases of the pinned commit that are not rendered again.
@@ -88,6 +91,7 @@ func RequestFor(plan v1beta1.RecoveryPlanSpec, namespace, cluster, commit string
 		ClusterPath: plan.Cluster.Path, ClusterName: cluster, Namespace: namespace, PlannedName: plan.Cluster.Name,
 		Variables: plan.Cluster.Variables, ForDrill: plan.Drill, NameInGit: plan.Cluster.NameInGit, Data: plan.Data != nil,
 	}
+	request.KeptSecrets = recovery.KeptSecrets(plan)
 	request.PathNamespaces, request.PathValues = map[string]string{}, map[string][]string{}
 	for _, s := range plan.State {
 		request.StatePaths = append(request.StatePaths, s.Path)

@@ -45,7 +45,7 @@ func inputsOf(request RenderRequest, commit, kubernetes string) (sharedKey, erro
 		commit, kubernetes, request.Namespace, request.Source, request.Access, request.StatePaths, request.PathNamespaces,
 		request.PathValues, kinds, request.ArgoCD, request.Optional, request.BootstrapSecrets, request.Mirrors,
 		request.Pins, request.Frozen, request.Confirm, request.Ref, request.OnlyForLint, request.Record,
-		request.ReplayName,
+		request.ReplayName, request.KeptSecrets,
 	})
 	if err != nil {
 		return sharedKey{}, fmt.Errorf("digest of the rendering inputs: %w", err)

@@ -45,7 +45,7 @@ type ordered struct {
 
 // order checks that the objects can be ordered. plan may be nil.
 func (e *engine) order(state *gitops.Result, request RenderRequest, plan *data.Plan, release string) (ordered, error) {
-	key, keep := keyOf(state.Serial, state.Digest, request.BootstrapSecretNamespaces)
+	key, keep := keyOf(state.Serial, state.Digest, request.BootstrapSecretNamespaces, request.KeptSecrets)
 	keep = keep && !request.Data // the plan for the data needs the graph
 	if known, found := e.orders.Get(key); found && keep {
 		return known, nil
@@ -59,7 +59,8 @@ func (e *engine) order(state *gitops.Result, request RenderRequest, plan *data.P
 	if err != nil {
 		return ordered{}, err
 	}
-	o := ordered{waves: len(graph.Waves), stuck: state.Private.ScrubError(graph.Stuck(gitops.IDs(request.BootstrapSecrets)))}
+	existing := append(gitops.IDs(request.BootstrapSecrets), request.KeptSecrets...)
+	o := ordered{waves: len(graph.Waves), stuck: state.Private.ScrubError(graph.Stuck(existing))}
 	for _, warning := range graph.Warnings {
 		o.warnings = append(o.warnings, state.Private.Scrub(warning))
 	}

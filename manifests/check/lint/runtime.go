@@ -37,8 +37,9 @@ func deadlocks(c *checker, graph *order.Graph) {
 			}
 			d.Severity = Error
 		}
-		if it != nil && !inWaves && !c.bootstrapSecrets[d.Missing] {
-			c.report(it, finding{rule: "order-deadlock", severity: d.Severity, subject: d.Missing.String(), message: d.Message})
+		fromTheStart := c.bootstrapSecrets[d.Missing] || slices.Contains(c.in.Kept, d.Missing)
+		if it != nil && !inWaves && !fromTheStart {
+			c.report(it, finding{rule: "order-deadlock", severity: d.Severity, subject: d.Missing.String(), message: d.Message, fix: d.Fix})
 		}
 	}
 }

@@ -120,7 +120,7 @@ func (j *sourceJob) wanted(file string) (bool, error) {
 }
 
 // topKind matches a top-level kind field, or the start of a document that is written as JSON.
-var topKind = regexp.MustCompile(`(?m)^["']?kind["']?[ \t]*:|^(---[ \t]+)?\{[^{]`)
+var topKind = regexp.MustCompile(`(?m)^["']?kind["']?[ \t]*:|^(---[ \t]+)?\{\s*["'\w]`)
 
 // looksLikeManifest reports whether Argo CD would read the YAML as a manifest. It ignores other
 // files, such as values, even if they contain something with a kind.

@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -25,6 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi/template"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -311,7 +313,7 @@ func withSkipped(err error, rendered *gitops.Result, offline bool) error {
 
 // existing returns the bootstrap Secrets of the flags and of the plan.
 func (o *planOptions) existing(options gitops.Options) []manifests.ID {
-	return append(gitops.IDs(options.BootstrapSecrets), o.plannedSecrets()...)
+	return slices.Concat(gitops.IDs(options.BootstrapSecrets), o.plannedSecrets(), recovery.KeptSecrets(o.spec))
 }
 
 // plannedSecrets returns the bootstrap Secrets of the plan.
