@@ -167,7 +167,8 @@ func inNamespace(namespace string, served bool) []question {
 
 	for _, account := range []string{deploy.Planner, deploy.Applier, deploy.Destroyer} {
 		ask(account, "create update patch delete bind escalate", "roles.rbac.authorization.k8s.io rolebindings.rbac.authorization.k8s.io", false)
-		ask(account, "create get list delete", "pods deployments.apps", false)
+		ask(account, "create get delete", "pods deployments.apps", false)
+		ask(account, "list", "pods deployments.apps", account == deploy.Destroyer) // a Cluster can own any kind
 	}
 	return all
 }

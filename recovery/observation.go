@@ -182,6 +182,8 @@ type Cluster struct {
 	Trouble string
 	// Leftovers are the objects that remain once the Cluster is gone.
 	Leftovers []capi.Item
+	// Unlisted says why Leftovers may lack objects; empty if it does not.
+	Unlisted string
 	// AnswersAt is the address of its API server, if that has outlived the Cluster.
 	AnswersAt string
 	// Ledger lists the external resources of a cluster that is gone and was not drained.

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	authorizationv1 "k8s.io/api/authorization/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apiextensions-apiserver/pkg/apihelpers"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -29,6 +30,7 @@ func TestMissingRight(t *testing.T) {
 	before := clusterUID(t, name)
 
 	access := box.management(t)
+	withoutAnyKind(t, kubernetes.NewForConfigOrDie(access))
 	definitions := apiextensions.NewForConfigOrDie(access).CustomResourceDefinitions()
 	kind := &apiextensionsv1.CustomResourceDefinition{}
 	if err := yaml.Unmarshal([]byte(definition(withheldGroup, "v1beta2", "ProviderServiceAccount")), kind); err != nil {
@@ -90,4 +92,33 @@ func TestMissingRight(t *testing.T) {
 		return box.run(t, "check", name, "-n", "default", "--now").code == 0, nil
 	})
 	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+}
+
+// withoutAnyKind takes the right to list every kind from the destroyer until the test ends, as anyProvider: false does.
+func withoutAnyKind(t *testing.T, kube kubernetes.Interface) {
+	t.Helper()
+	roles := kube.RbacV1().ClusterRoles()
+	role, err := roles.Get(t.Context(), "refloat-destroyer-any-provider", metav1.GetOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	all, anyGroup := role.Rules, func(rule rbacv1.PolicyRule) bool { return slices.Contains(rule.APIGroups, "*") }
+	role.Rules = slices.DeleteFunc(slices.Clone(all), anyGroup)
+	if role, err = roles.Update(t.Context(), role, metav1.UpdateOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		role.Rules = all
+		if _, err := roles.Update(context.WithoutCancel(t.Context()), role, metav1.UpdateOptions{}); err != nil {
+			t.Error(err)
+		}
+	})
+	eventually(t, "the right to be taken", func(ctx context.Context) (bool, error) {
+		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
+			User:               "system:serviceaccount:refloat-system:refloat-destroyer",
+			ResourceAttributes: &authorizationv1.ResourceAttributes{Verb: "list", Resource: "pods", Namespace: "default"},
+		}}
+		answer, err := kube.AuthorizationV1().SubjectAccessReviews().Create(ctx, review, metav1.CreateOptions{})
+		return err == nil && !answer.Status.Allowed, err
+	})
 }

@@ -87,7 +87,7 @@ func (r right) covers(account string, e auditEvent) bool {
 	if sub := e.ObjectRef.Subresource; sub != "" {
 		resource += "/" + sub
 	}
-	return r.verb == e.Verb && r.group == e.ObjectRef.APIGroup && (r.resource == resource || r.resource == "*" && e.ObjectRef.Subresource == "")
+	return r.verb == e.Verb && (r.group == e.ObjectRef.APIGroup || r.group == "*") && (r.resource == resource || r.resource == "*" && e.ObjectRef.Subresource == "")
 }
 
 // rightsOf returns the rights of the accounts from deploy/. The names of an account's roles start

@@ -1,6 +1,7 @@
 package capi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,11 +9,11 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/proof"
@@ -29,84 +30,96 @@ var builtinKinds = []schema.GroupVersionKind{
 	{Group: "apps", Version: "v1", Kind: "StatefulSet"},
 }
 
-const (
-	// dependentsTimeout bounds the search, because the list of any kind can hang on its conversion webhook.
-	dependentsTimeout = 10 * time.Second
-	maxDependents     = 1000
-)
+// dependentsTimeout bounds the search, because the list of any kind can hang on its conversion webhook.
+const dependentsTimeout = 20 * time.Second
 
-// Dependents returns the objects of any kind that go with a Cluster and can outlive it, because they have a finalizer. It leaves
-// out the Contents. Call it before the deletion: afterwards, their owners are gone, and nothing shows whose they were.
-//
-// The result is valid also with an error, which names the kinds that could not be listed. Forbidden kinds are no error.
-func (c *Catalog) Dependents(ctx context.Context, inc Incarnation) (dependents []corev1.ObjectReference, _ error) {
+// Dependents describes the objects of any kind that the garbage collector deletes with a Cluster, apart from its Contents.
+type Dependents struct {
+	Kinds []schema.GroupVersionKind
+	// UIDs are those of the objects and of their owners.
+	UIDs []types.UID
+	// Incomplete says why there may be more objects; empty if the search had no error. Forbidden kinds are none.
+	Incomplete string
+}
+
+// Dependents follows the owner references in the namespace of a Cluster. Call it before the deletion: afterwards, the owners are
+// gone, and nothing shows whose the objects were.
+func (c *Catalog) Dependents(ctx context.Context, inc Incarnation) (d Dependents) {
 	ctx, cancel := context.WithTimeout(ctx, dependentsTimeout)
 	defer cancel()
-	kinds, errKinds := c.definedKinds(ctx, func(_, group string) bool { return group != v1beta1.GroupVersion.Group })
-	kinds = append(kinds, builtinKinds...)
+	defined, errKinds := c.definedKinds(ctx, func(_, group string) bool { return group != v1beta1.GroupVersion.Group })
+	kinds := slices.Concat(builtinKinds, defined)
 	lists, errLists := c.listAllowed(ctx, kinds, inc.Namespace)
-	going := ownedBy(inc.UID, slices.Concat(lists...))
+	if err := cmp.Or(errKinds, errLists); err != nil {
+		d.Incomplete = oneLine(err.Error())
+	}
+	going, uids := sets.New(inc.UID), sets.New[types.UID]()
+	addOwned(going, slices.Concat(lists...))
 	for i, gvk := range kinds {
 		for _, o := range lists[i] {
 			inContents := template.InClusterAPI(gvk.Group) && belongs(&o.ObjectMeta, gvk, inc, nil)
-			if going[o.UID] && len(o.Finalizers) > 0 && !inContents && o.UID != inc.UID {
-				ref := corev1.ObjectReference{Name: o.Name, UID: o.UID}
-				ref.SetGroupVersionKind(gvk)
-				dependents = append(dependents, ref)
+			if !going.Has(o.UID) || inContents || o.UID == inc.UID {
+				continue
+			}
+			d.Kinds = slices.Compact(append(d.Kinds, gvk))
+			uids.Insert(o.UID)
+			for _, owner := range o.OwnerReferences {
+				uids.Insert(owner.UID)
 			}
 		}
 	}
-	return dependents[:min(len(dependents), maxDependents)], errors.Join(errKinds, errLists)
+	d.UIDs = sets.List(uids)
+	return d
 }
 
 // listAllowed is like listAll, but one kind that fails does not stop the others, and missing rights are no error.
 func (c *Catalog) listAllowed(ctx context.Context, kinds []schema.GroupVersionKind, namespace string) ([][]*proof.Object, error) {
-	lists, errs := make([][]*proof.Object, len(kinds)), make([]error, len(kinds))
+	lists := make([][]*proof.Object, len(kinds))
 	var group errgroup.Group
 	group.SetLimit(listsAtOnce)
 	for i, gvk := range kinds {
-		group.Go(func() error {
-			lists[i], errs[i] = c.metadataOfKind(ctx, gvk, namespace)
-			return nil
+		group.Go(func() (err error) {
+			lists[i], err = c.metadataOfKind(ctx, gvk, namespace)
+			if apierrors.IsForbidden(err) || errors.Is(err, errNotServed) {
+				return nil
+			}
+			return err
 		})
 	}
-	_ = group.Wait() // errs has the errors
-	return lists, errors.Join(slices.DeleteFunc(errs, apierrors.IsForbidden)...)
+	return lists, group.Wait()
 }
 
-// ownedBy returns the UIDs of an owner and of the objects that the garbage collector deletes with it: those whose owners all go.
-func ownedBy(owner types.UID, objects []*proof.Object) map[types.UID]bool {
-	going := map[types.UID]bool{owner: true}
-	stays := func(ref metav1.OwnerReference) bool { return !going[ref.UID] }
+// addOwned adds the objects whose owners all go.
+func addOwned(going sets.Set[types.UID], objects []*proof.Object) {
+	stays := func(ref metav1.OwnerReference) bool { return !going.Has(ref.UID) }
 	for range maxLineage {
 		for _, o := range objects {
 			if len(o.OwnerReferences) > 0 && !slices.ContainsFunc(o.OwnerReferences, stays) && !template.IsReleased(o.Kind) {
-				going[o.UID] = true
+				going.Insert(o.UID)
 			}
 		}
 	}
-	return going
 }
 
-// remaining returns the dependents that still exist. It leaves out those that their owners have released.
-func (c *Catalog) remaining(ctx context.Context, namespace string, dependents []corev1.ObjectReference) (items []Item, _ error) {
-	var kinds []schema.GroupVersionKind
-	recorded := map[types.UID]bool{}
-	for _, d := range dependents {
-		recorded[d.UID] = true
-		if gvk := d.GroupVersionKind(); !slices.Contains(kinds, gvk) {
-			kinds = append(kinds, gvk)
-		}
-	}
-	lists, err := c.listAll(ctx, kinds, namespace)
+// remaining returns the dependents that have yet to go. An object that was released or has a new owner stays, with all below it.
+func (c *Catalog) remaining(ctx context.Context, namespace string, d Dependents) (items []Item, _ error) {
+	lists, err := c.listAllowed(ctx, d.Kinds, namespace)
 	if err != nil {
 		return nil, fmt.Errorf("look for what the Cluster owned: %w", err)
 	}
-	for i, gvk := range kinds {
+	recorded, going := sets.New(d.UIDs...), sets.New(d.UIDs...)
+	objects := slices.Concat(lists...)
+	for _, o := range objects {
+		if o.DeletionTimestamp == nil {
+			going.Delete(o.UID)
+		}
+	}
+	addOwned(going, objects)
+	for i, gvk := range d.Kinds {
 		for _, o := range lists[i] {
-			item := itemOf(&metav1.PartialObjectMetadata{ObjectMeta: o.ObjectMeta}, gvk)
-			item.Owned = len(o.OwnerReferences) > 0
-			if recorded[o.UID] && item.Goes() {
+			if recorded.Has(o.UID) && going.Has(o.UID) {
+				item := itemOf(&metav1.PartialObjectMetadata{ObjectMeta: o.ObjectMeta}, gvk)
+				item.Owned = true
 				items = append(items, item)
 			}
 		}

@@ -113,14 +113,17 @@ labels: {cluster.x-k8s.io/cluster-name: shop}}, spec: {accessModes: [ReadWriteOn
 	between := create("{apiVersion: hosted.example.com/v1, kind: Plane, metadata: {name: between, %s}}", owner(owned))
 	unknown := create("{apiVersion: hosted.example.com/v1, kind: Plane, metadata: {name: unknown, "+held+", %s}}", owner(between))
 	create(service, "api", owner(unknown))
-	released := create(service, "released", owner(unknown))
+	released := create("{apiVersion: hosted.example.com/v1, kind: Plane, metadata: {name: released, %s}}", owner(unknown))
+	create(service, "below-released", owner(released))
+	adopted := create(service, "adopted", owner(unknown))
 	create(service, "shared", strings.Replace(owner(unknown), "}]", "}, ", 1)+strings.TrimPrefix(owner(dev), "ownerReferences: ["))
-	create(service, "foreign", owner(dev))
-	dependents, err := clusters.Catalog().Dependents(ctx, inc)
+	foreign := create(service, "foreign", owner(dev))
+	dependents := clusters.Catalog().Dependents(ctx, inc)
 	released.SetOwnerReferences(nil)
-	succeed(t, err, newClient().Update(ctx, released))
+	adopted.SetOwnerReferences(foreign.GetOwnerReferences())
+	succeed(t, newClient().Update(ctx, released), newClient().Update(ctx, adopted))
 	parts, err := clusters.Catalog().Leftovers(ctx, inc, dependents)
-	if want := "[Plane unknown (finalizer example.com/a) Service api (finalizer example.com/a)]"; fmt.Sprint(parts) != want {
+	if want := "[Service api (finalizer example.com/a) Plane between Plane unknown (finalizer example.com/a)]"; fmt.Sprint(parts) != want {
 		t.Errorf("the deletion waits for %v: %v", parts, err)
 	}
 
@@ -144,7 +147,7 @@ labels: {cluster.x-k8s.io/cluster-name: shop}}, spec: {accessModes: [ReadWriteOn
 	says(obstacles("new", strings.Replace(fmt.Sprintf(kamaji, "missing"), "prod", "new", 1)), "DataStore missing, which does not exist")
 	create("{apiVersion: v1, kind: Secret, metadata: {name: gone-ca, %s}}", owner(tenant))
 	succeed(t, newClient().Delete(ctx, tenant))
-	left, err := clusters.Catalog().Leftovers(ctx, capi.Incarnation{Namespace: "default", Name: "gone"}, nil)
+	left, err := clusters.Catalog().Leftovers(ctx, capi.Incarnation{Namespace: "default", Name: "gone"}, capi.Dependents{})
 	if len(left) != 1 || !left[0].Goes() || !strings.Contains(left[0].String(), "TenantControlPlane gone (finalizer example.com/a) still exists") {
 		t.Errorf("left: %v, %v", left, err)
 	}

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -99,11 +98,15 @@ func (c *Checks) noClaimStays(ctx context.Context, inc Incarnation) error {
 
 // Leftovers returns the Contents of an incarnation whose Cluster is gone, and those of its Dependents that remain.
 // If another Cluster uses a ClusterClass among them, the item names it.
-func (c *Catalog) Leftovers(ctx context.Context, inc Incarnation, dependents []corev1.ObjectReference) ([]Item, error) {
+func (c *Catalog) Leftovers(ctx context.Context, inc Incarnation, dependents Dependents) ([]Item, error) {
 	isClass := func(i Item) bool { return i.gvk.GroupKind() == template.ClassKind.GroupKind() }
 	items, err := c.Contents(ctx, inc)
 	remaining, errRemaining := c.remaining(ctx, inc.Namespace, dependents)
-	items = append(items, remaining...)
+	for _, item := range remaining {
+		if !slices.ContainsFunc(items, func(i Item) bool { return i.UID == item.UID }) {
+			items = append(items, item)
+		}
+	}
 	if err := cmp.Or(err, errRemaining); err != nil || !slices.ContainsFunc(items, isClass) {
 		return items, err
 	}

@@ -37,7 +37,7 @@ func (c *Checker) PreviousCluster(
 		return nil, err
 	}
 	if !obs.Exists {
-		return remainder(ctx, clusters, obs.Incarnation)
+		return c.remainder(ctx, clusters, obs.Incarnation)
 	}
 	switch {
 	case deletes && plan.Teardown.Policy == v1beta1.TeardownForbidden:
@@ -206,9 +206,13 @@ func (s *Subject) lost(err error) {
 	s.Notes = append(s.Notes, fmt.Sprintf("Cluster %s can only be fenced by a hook or manually: %v", s.Previous.Name, err))
 }
 
-// remainder finds objects of an earlier run that failed before it created a Cluster.
-func remainder(ctx context.Context, clusters *capi.Clusters, inc capi.Incarnation) (*v1beta1.Incarnation, error) {
-	items, err := clusters.Catalog().Contents(ctx, inc)
+// remainder finds objects of an earlier run that failed before it created a Cluster, or before all of a deleted one was gone.
+func (c *Checker) remainder(ctx context.Context, clusters *capi.Clusters, inc capi.Incarnation) (*v1beta1.Incarnation, error) {
+	dependents, err := c.FactsOf(inc.Namespace, inc.Name).Dependents(ctx, inc.Name)
+	if err != nil {
+		return nil, err
+	}
+	items, err := clusters.Catalog().Leftovers(ctx, inc, dependents)
 	if err != nil {
 		return nil, err
 	}

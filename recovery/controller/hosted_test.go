@@ -3,6 +3,7 @@ package controller
 import (
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -22,21 +23,29 @@ func (w *world) waitsFor(name, text string) {
 	})
 }
 
+// withSlowLoadBalancer returns a world whose Cluster owns a Service that a cloud does not release.
+func withSlowLoadBalancer(t *testing.T) (*world, *corev1.Service) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	cluster := w.existing(earlier)
+	owner := metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}
+	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{
+		Namespace: namespace, Name: "api-server", OwnerReferences: []metav1.OwnerReference{owner},
+		Finalizers: []string{"service.kubernetes.io/load-balancer-cleanup"},
+	}}
+	w.must(w.store.Store.Create(t.Context(), service))
+	return w, service
+}
+
+const waitsForTheService = "leftovers to be deleted: Service api-server"
+
 func TestDeletionWaitsForWhatTheClusterOwned(t *testing.T) {
 	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationFailover} {
 		t.Run(string(operation), func(t *testing.T) {
-			w := newWorld(t)
-			w.plan(nil)
-			w.other()
-			cluster := w.existing(earlier)
-			owner := metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}
-			service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{
-				Namespace: namespace, Name: "api-server", OwnerReferences: []metav1.OwnerReference{owner},
-				Finalizers: []string{"service.kubernetes.io/load-balancer-cleanup"},
-			}}
-			w.must(w.store.Store.Create(t.Context(), service))
+			w, service := withSlowLoadBalancer(t)
 			w.requestRun("run", operation)
-			w.waitsFor("run", "leftovers to be deleted: Service api-server")
+			w.waitsFor("run", waitsForTheService)
 
 			w.must(w.store.Store.Get(t.Context(), client.ObjectKeyFromObject(service), service))
 			service.Finalizers = nil
@@ -44,6 +53,31 @@ func TestDeletionWaitsForWhatTheClusterOwned(t *testing.T) {
 			w.must(client.IgnoreNotFound(w.store.Store.Delete(t.Context(), service)))
 			w.succeeds("run")
 		})
+	}
+}
+
+func TestNextRunWaitsForWhatTheClusterOwned(t *testing.T) {
+	w, _ := withSlowLoadBalancer(t)
+	w.requestRun("night", v1beta1.OperationTeardown)
+	w.waitsFor("night", waitsForTheService)
+	w.clock.Step(12 * time.Hour)
+	w.until("night", "its time limit", (*v1beta1.RecoveryRun).Finished)
+
+	w.requestRun("morning", v1beta1.OperationRebuild)
+	w.waitsFor("morning", waitsForTheService)
+}
+
+func TestUnlistedKindIsNamed(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.existing(earlier)
+	broken := metav1.ObjectMeta{Name: "planes.hosted.example.com"} // the fake API server cannot look it up
+	w.must(w.store.Store.Create(t.Context(), &apiextensionsv1.CustomResourceDefinition{ObjectMeta: broken}))
+	w.requestRun("run", v1beta1.OperationTeardown)
+	w.succeeds("run")
+	phases := w.run("run").Status.Phases
+	if said := phases[len(phases)-1].Message; !strings.Contains(said, "objects that it owned may remain: look up "+broken.Name) {
+		t.Errorf("the teardown says %q", said)
 	}
 }
 

@@ -22,7 +22,7 @@ func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 	if earlier != nil {
 		r.Waves, r.Verification, r.Notes, r.Truncated = earlier.Waves, earlier.Verification, earlier.Notes, earlier.Truncated
 		r.Loss, r.Drilled, r.Exposure = earlier.Loss, earlier.Drilled, earlier.Exposure
-		r.History, r.Unread, r.Dependents = earlier.History, earlier.Unread, earlier.Dependents
+		r.History, r.Unread = earlier.History, earlier.Unread
 		r.Checks, r.Data, r.HoldsOverridden = earlier.Checks, earlier.Data, earlier.HoldsOverridden
 		r.Origin, r.CommitTime = earlier.Origin, earlier.CommitTime
 	}

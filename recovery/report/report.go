@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -40,8 +39,6 @@ type Report struct {
 	// active.
 	Overrides       []v1beta1.Override `json:"overrides,omitempty"`
 	HoldsOverridden []Hold             `json:"holdsOverridden,omitempty"`
-	// Dependents are objects with a finalizer that the deleted Cluster owned, besides those of Cluster API. The run waits for them.
-	Dependents []corev1.ObjectReference `json:"dependents,omitempty"`
 	// Blockers are the blockers that did not stop the run.
 	Blockers []v1beta1.Finding `json:"blockers,omitempty"`
 	// CommitAgeSeconds is the age of Commit when the run started.

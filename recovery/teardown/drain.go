@@ -244,11 +244,14 @@ func drainMessage(record *v1beta1.DrainRecord) string {
 			leaked = append(leaked, l.Kind+" "+l.ID)
 		}
 	}
-	if n := int(record.LeftCount) - len(kept); n > 0 {
-		s += fmt.Sprintf("; check for leftovers (%d): %s", n, recovery.Some(leaked))
+	if len(leaked) > 0 {
+		s += fmt.Sprintf("; check for leftovers (%d): %s", len(leaked), recovery.Some(leaked))
 	}
 	if len(kept) > 0 {
 		s += fmt.Sprintf("; kept on purpose (%d): %s", len(kept), recovery.Some(kept))
+	}
+	if more := int(record.LeftCount) - len(record.Left); more > 0 {
+		s += fmt.Sprintf("; %d more are left, and not listed", more)
 	}
 	return s
 }

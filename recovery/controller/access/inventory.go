@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
@@ -105,6 +106,47 @@ func (f Facts) AnswersAt(ctx context.Context, cluster types.UID) (string, error)
 		return "", err
 	}
 	return server.URL, nil
+}
+
+// dependentsKey returns the key of the ConfigMap's binary data for what the last deleted Cluster of a name owned. The temporary
+// name of a drill has no facts, so those of the plan's cluster have a second key.
+func dependentsKey(cluster string) string {
+	if template.ThrowAway(cluster) {
+		return "drill-dependents.json.gz"
+	}
+	return "dependents.json.gz"
+}
+
+// RecordDependents stores what a Cluster owns before its deletion. Later runs wait for it, too.
+func (f Facts) RecordDependents(ctx context.Context, cluster string, dependents capi.Dependents) error {
+	held, err := f.read(ctx)
+	if err != nil {
+		return err
+	}
+	var packed []byte
+	if len(dependents.Kinds) > 0 || dependents.Incomplete != "" {
+		if packed, err = pack.Pack(dependents); err != nil {
+			return err
+		}
+	}
+	return f.writeBinary(ctx, held, dependentsKey(cluster), packed)
+}
+
+// Dependents returns what RecordDependents has stored; nothing if that is damaged.
+func (f Facts) Dependents(ctx context.Context, cluster string) (dependents capi.Dependents, _ error) {
+	held, err := f.read(ctx)
+	if err != nil || pack.Unpack(held.BinaryData[dependentsKey(cluster)], &dependents) != nil {
+		return capi.Dependents{}, err
+	}
+	return dependents, nil
+}
+
+// FactsOfDeleted returns the facts that have the dependents of the cluster which a run deletes.
+func (a *Access) FactsOfDeleted(run *v1beta1.RecoveryRun, cluster string) Facts {
+	if run.IsDrill() {
+		cluster = recovery.ScopeOf(run).Cluster
+	}
+	return a.FactsOf(run.Namespace, cluster)
 }
 
 // keyData is the key of the ConfigMap's binary data with what is known of the cluster's data.

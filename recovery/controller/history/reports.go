@@ -107,12 +107,6 @@ func (s *Store) StoreInterim(ctx context.Context, run *v1beta1.RecoveryRun, add 
 	return s.write(ctx, run, held, content, nil, "")
 }
 
-// Dependents returns those that a run has stored before it deleted a Cluster.
-func (s *Store) Dependents(ctx context.Context, run *v1beta1.RecoveryRun) ([]corev1.ObjectReference, error) {
-	held, err := s.Report(ctx, run)
-	return earlierIn(held).Dependents, err
-}
-
 // finalSince returns when the run of a final report finished; empty for an interim report.
 func finalSince(held *corev1.ConfigMap) string { return held.Annotations[keys.AnnotationFinishedAt] }
 

@@ -92,10 +92,11 @@ func (r *Observer) remains(
 	ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster, run *v1beta1.RecoveryRun, inc capi.Incarnation,
 ) error {
 	if !cluster.Exists {
-		dependents, err := r.History.Dependents(ctx, run)
+		dependents, err := r.FactsOfDeleted(run, inc.Name).Dependents(ctx, inc.Name)
 		if err != nil {
 			return err
 		}
+		cluster.Unlisted = dependents.Incomplete
 		cluster.Leftovers, err = clusters.Catalog().Leftovers(ctx, inc, dependents)
 		return err
 	}

@@ -260,7 +260,7 @@ func otherwise(run *v1beta1.RecoveryRun, left time.Duration) string {
 	if recovery.PhaseOf(run) == v1beta1.PhaseFence && recovery.FailsOver(run) {
 		return fmt.Sprintf("; otherwise Refloat asks for your decision in %s", text.Duration(max(left, 0)))
 	}
-	if w := run.Status.Waiting; w != nil && w.Reason == v1beta1.ReasonReleasing {
+	if w := run.Status.Waiting; w != nil && (w.Reason == v1beta1.ReasonReleasing || w.Reason == v1beta1.ReasonStopping) {
 		return ", or when the drain ends at its time limit"
 	}
 	if left <= 0 {

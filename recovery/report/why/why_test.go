@@ -173,7 +173,7 @@ func TestExplain(t *testing.T) {
 		"a volume": {waitsBecause(in(teardown, v1beta1.PhaseTeardown), "Releasing", "PersistentVolumeClaim shop/db to be released"), why.Waiting,
 			"PersistentVolumeClaim shop/db", "the drain ends", "spec.teardown.drain.timeout"},
 		"Flux does not stop": {waitsBecause(in(teardown, v1beta1.PhaseTeardown), "Stopping", "Deployment flux-system/kustomize-controller to stop"), why.Waiting,
-			"kustomize-controller", "fails in", "kubectl get pods"},
+			"kustomize-controller", "the drain ends", "kubectl get pods"},
 		"a paused Cluster": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterPaused", "Cluster dev to be unpaused; Cluster API does not delete it while it is paused"), why.Waiting,
 			"paused", "fails in", "unpause the Cluster"},
 		"no quota": {waits(in(rebuild, v1beta1.PhaseProvision), "the control plane of dev to start (InfrastructureReady: no quota)"), why.Waiting,

@@ -59,21 +59,14 @@ func (d *Destroyer) recordServer(ctx context.Context, o recovery.Observation) er
 	return d.FactsOf(o.Run.Namespace, o.Cluster.Name).RecordServer(ctx, server)
 }
 
-// recordDependents stores what the run must wait for after the Cluster is gone. It searches the kinds of all programs on the
-// management cluster, so one that fails must not stop each teardown and failover there.
+// recordDependents stores what runs must wait for after the Cluster is gone.
 func (d *Destroyer) recordDependents(ctx context.Context, o recovery.Observation) error {
 	clusters, err := d.ClustersOf(ctx, o.Scope(), o.Cluster.Name)
 	if err != nil {
 		return err
 	}
-	found, err := clusters.Catalog().Dependents(ctx, o.Cluster.Incarnation)
-	if err != nil {
-		d.Event(o.Run, v1beta1.ReasonWarning, "the run may not wait for all that Cluster %s owns: %v", o.Cluster.Name, err)
-	}
-	if len(found) == 0 {
-		return nil
-	}
-	return d.History.StoreInterim(ctx, o.Run, func(r *report.Report) { r.Dependents = found })
+	found := clusters.Catalog().Dependents(ctx, o.Cluster.Incarnation)
+	return d.FactsOfDeleted(o.Run, o.Cluster.Name).RecordDependents(ctx, o.Cluster.Name, found)
 }
 
 // recordDelete records the deletion before it is sent.
