@@ -127,7 +127,8 @@ func leftovers(o recovery.Observation) recovery.Decision {
 		waiting := "the API server of the deleted Cluster to stop; it still answers at " + o.Cluster.AnswersAt
 		return recovery.Decision{Action: recovery.Wait, Reason: v1beta1.ReasonLeftovers, Waiting: waiting, Again: recovery.LookAgain}
 	case o.Cluster.Unlisted != "":
-		return recovery.Decision{Action: recovery.Advance, Message: "deleted, but objects that it owned may remain: " + o.Cluster.Unlisted + outside}
+		message := "deleted, but objects that it owned may remain: " + o.Cluster.Unlisted
+		return recovery.Decision{Action: recovery.Advance, Message: message + outside}
 	case len(staying) > 0:
 		// Nothing will ever delete these objects, because none of their owners is being deleted.
 		// Refloat must not delete them either, because it did not create them.
