@@ -40,7 +40,7 @@ runs:
 
     - if: steps.cache.outputs.cache-hit != 'true'
       uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache: false}
+      with: {go-version: "1.27", cache: false}
 
     - if: steps.cache.outputs.cache-hit != 'true'
       name: Build Refloat

@@ -10,7 +10,7 @@
 # which counts towards etcd's limit of 1.5 MiB for a request. A dry run does not reach
 # etcd. "create" silently omits managedFields if they make the object too large.
 #
-# Seen in Kubernetes 1.36.3 with etcd 3.6.8. Needs Go 1.26 and openssl.
+# Seen in Kubernetes 1.36.3 with etcd 3.6.8. Needs Go 1.27 and openssl.
 set -euo pipefail
 
 kubernetes=1.36.3 etcd=3.6.8

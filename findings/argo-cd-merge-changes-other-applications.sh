@@ -6,14 +6,14 @@
 # come from the same element of the matrix's first generator. Production gets the image tag of dev.
 # A value that is not nested stays apart.
 #
-# Seen in Argo CD v3.6.6. Needs Go 1.27, which go downloads.
+# Seen in Argo CD v3.6.6. Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
 cd "$dir"
 
-export GOWORK=off GOTOOLCHAIN=auto
+export GOWORK=off
 argo=$(go list -m -f '{{.GoMod}}' github.com/argoproj/argo-cd/v3@v3.6.6)
 cat >go.mod <<'MOD'
 module example.com/finding

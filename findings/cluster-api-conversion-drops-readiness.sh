@@ -6,7 +6,7 @@
 # Actual: it returns no error and leaves status.initialization empty, so a ready cluster looks
 # as if it had never been provisioned.
 #
-# Seen in sigs.k8s.io/cluster-api/api v1.14.2. Needs Go 1.26.
+# Seen in sigs.k8s.io/cluster-api/api v1.14.2. Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)

@@ -6,7 +6,7 @@
 # deletion, but still lists and serves the tag. It cuts the list without a Link, so a client that
 # follows links misses tags.
 #
-# Seen in github.com/google/go-containerregistry v0.20.7. Needs Go 1.26.
+# Seen in github.com/google/go-containerregistry v0.20.7. Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)

@@ -5,7 +5,7 @@
 # Actual: if spec.path has no manifests, the objects are moved to the namespace "_placeholder",
 # which cannot exist. An empty YAML file in the directory is enough to prevent it.
 #
-# Seen in github.com/fluxcd/pkg/kustomize v1.35.6 (Flux 2.9.5). Needs Go 1.26.
+# Seen in github.com/fluxcd/pkg/kustomize v1.35.6 (Flux 2.9.5). Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)

@@ -5,7 +5,7 @@
 # Actual: with AlternatesFS set, EncodedObject finds the commit, but EncodedObjectSize and
 # HasEncodedObject say "object not found", because they do not look into the alternates.
 #
-# Seen in github.com/go-git/go-git/v5 v5.19.3. Needs Go 1.26 and git.
+# Seen in github.com/go-git/go-git/v5 v5.19.3. Needs Go 1.27 and git.
 set -euo pipefail
 
 dir=$(mktemp -d)

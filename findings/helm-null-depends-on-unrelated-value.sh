@@ -5,14 +5,14 @@
 # Actual: the null has no effect, until the user sets any unrelated value of that subchart. Then the
 # default disappears.
 #
-# Seen in Helm v4.3.3, as bundled with Argo CD v3.6.6. Needs Go 1.27, which go downloads.
+# Seen in Helm v4.3.3, as bundled with Argo CD v3.6.6. Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
 cd "$dir"
 
-export GOWORK=off GOTOOLCHAIN=auto
+export GOWORK=off
 argo=$(go list -m -f '{{.GoMod}}' github.com/argoproj/argo-cd/v3@v3.6.6)
 cat >go.mod <<'MOD'
 module example.com/finding

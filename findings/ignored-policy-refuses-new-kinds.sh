@@ -11,7 +11,7 @@
 # object before it checks failurePolicy. This happens with every policy that matches the
 # new object, whatever its patch type.
 #
-# Seen in Kubernetes 1.36.3. Needs Go 1.26 and openssl.
+# Seen in Kubernetes 1.36.3. Needs Go 1.27 and openssl.
 set -euo pipefail
 
 kubernetes=1.36.3 etcd=3.6.8

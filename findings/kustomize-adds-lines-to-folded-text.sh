@@ -5,7 +5,7 @@
 # and kubectl apply -f store different CEL expressions for the same admission policy. A literal
 # string (|-) stays as it is.
 #
-# Seen in sigs.k8s.io/kustomize/api v0.21.1. Needs Go 1.26.
+# Seen in sigs.k8s.io/kustomize/api v0.21.1. Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)

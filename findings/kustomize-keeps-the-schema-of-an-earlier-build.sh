@@ -5,7 +5,7 @@
 # and another file system. A patch that replaced a list of a custom resource then merges it. So a program
 # that builds for several repositories must call openapi.ResetOpenAPI in between.
 #
-# Seen in sigs.k8s.io/kustomize/api v0.21.1. Needs Go 1.26.
+# Seen in sigs.k8s.io/kustomize/api v0.21.1. Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)

@@ -5,7 +5,7 @@
 # Actual: the value is kustomize-(devel), although the module has a released version. Parentheses are not allowed in a label,
 # so an API server refuses every object of the build.
 #
-# Seen in sigs.k8s.io/kustomize/api v0.21.1. Needs Go 1.26.
+# Seen in sigs.k8s.io/kustomize/api v0.21.1. Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)

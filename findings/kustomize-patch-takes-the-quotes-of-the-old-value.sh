@@ -5,7 +5,7 @@
 # Actual: the new value inherits the quotes and becomes the string "1", which is neither a number nor
 # a percentage. The result of a Flux post-renderer therefore depends on how a chart quotes.
 #
-# Seen in sigs.k8s.io/kustomize/api v0.21.1 (Flux 2.9.5). Needs Go 1.26.
+# Seen in sigs.k8s.io/kustomize/api v0.21.1 (Flux 2.9.5). Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)

@@ -5,7 +5,7 @@
 # Actual: the API server agrees, but Kyverno refuses the policy for missing permissions. It asks
 # for the rights of the account by its name alone. A binding that names the account is accepted.
 #
-# Seen in Kyverno 1.19.1 with Kubernetes 1.34.3. Needs Go 1.26, micromamba, openssl and root:
+# Seen in Kyverno 1.19.1 with Kubernetes 1.34.3. Needs Go 1.27, micromamba, openssl and root:
 # Kyverno listens on all interfaces, so it gets a network namespace. The first build takes about ten minutes.
 set -euo pipefail
 

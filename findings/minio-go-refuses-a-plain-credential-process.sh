@@ -5,7 +5,7 @@
 # Actual: it splits the value at spaces. It refuses a program without arguments, and passes the quotes
 # of an argument on to the program.
 #
-# Seen in github.com/minio/minio-go/v7 v7.1.0. Needs Go 1.26.
+# Seen in github.com/minio/minio-go/v7 v7.1.0. Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)

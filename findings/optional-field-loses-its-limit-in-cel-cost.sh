@@ -5,7 +5,7 @@
 # Actual: behind orValue, the cost estimate no longer knows that limit. The API server's validation
 # accepts the first CRD and refuses the second, with the advice to add the maxLength that it has.
 #
-# Seen in k8s.io/apiextensions-apiserver v0.36.3. Needs Go 1.26.
+# Seen in k8s.io/apiextensions-apiserver v0.36.3. Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)

@@ -5,7 +5,7 @@
 # the size is correct. The comment of content.ReadAll names no limit. The push succeeds, so a program
 # finds out only when it needs the data. Fetch with content.NewVerifyReader has no limit.
 #
-# Seen in oras.land/oras-go/v2 v2.6.1. Needs Go 1.26.
+# Seen in oras.land/oras-go/v2 v2.6.1. Needs Go 1.27.
 set -euo pipefail
 
 dir=$(mktemp -d)

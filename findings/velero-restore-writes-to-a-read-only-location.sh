@@ -7,7 +7,7 @@
 # objects are back.
 #
 # Seen in Velero 1.18.3 with its AWS plugin 1.14.3, SeaweedFS 4.18 and Kubernetes 1.34.3.
-# Needs Go 1.26, micromamba, openssl, curl and root: Velero listens on all interfaces, so it gets
+# Needs Go 1.27, micromamba, openssl, curl and root: Velero listens on all interfaces, so it gets
 # a network namespace. The first build takes about ten minutes.
 set -euo pipefail
 

@@ -14,9 +14,5 @@ git grep -nE '\.\./[s]hared\b|\bshared/(cases|facts)\b'
 [ $? = 1 ] || fail "A clone has no such folder. Commit the test data, or read it with casetest.Published."
 
 for file in $(git ls-files go.mod '*/go.mod'); do
-	out=$("${GO:-go}" -C "$(dirname "$file")" list -m all 2>&1 >/dev/null) && continue
-	case $out in
-	*"requires go >="*) echo "skipped $file: it needs a newer Go" ;;
-	*) fail "'go list -m all' fails for $file: $out" ;;
-	esac
+	out=$("${GO:-go}" -C "$(dirname "$file")" list -m all 2>&1 >/dev/null) || fail "'go list -m all' fails for $file: $out"
 done

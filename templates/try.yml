@@ -8,7 +8,7 @@ spec:
       default: test
     image:
       description: Image with a shell, git, and either Refloat or Go
-      default: golang:1.26
+      default: golang:1.27
     version:
       description: Version of Refloat to build if the image does not have it
       default: latest

@@ -44,6 +44,10 @@ jobs:
         run: make ${{ matrix.target }}
       - if: matrix.target == 'test-real'
         uses: mamba-org/setup-micromamba@v2
+      - if: matrix.target == 'test-real'
+        uses: actions/setup-node@v6
+        with:
+          node-version-file: fleet/ui/browser/package.json
       # Some suites run containers, so they need root.
       - if: matrix.target == 'test-real'
         name: Run the real suite that is furthest behind

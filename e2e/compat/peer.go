@@ -13,15 +13,14 @@ import (
 // Programs is the directory for the programs of the peers, relative to the root of the repository.
 const Programs = "bin/peers"
 
-// build builds a package of a module below peers, with the Go version that the module asks for. It
-// returns the absolute path of the program.
+// build builds a package of a module below peers. It returns the absolute path of the program.
 func build(ctx context.Context, module, pkg, name string) (string, error) {
 	program, err := filepath.Abs(filepath.Join(Programs, name))
 	if err != nil {
 		return "", err
 	}
 	cmd := exec.CommandContext(ctx, "go", "build", "-o", program, "-ldflags=-s -w", pkg)
-	cmd.Dir, cmd.Env, cmd.Stderr = filepath.Join("e2e/compat/peers", module), append(os.Environ(), "GOTOOLCHAIN=auto"), os.Stderr
+	cmd.Dir, cmd.Stderr = filepath.Join("e2e/compat/peers", module), os.Stderr
 	if err := cmd.Run(); err != nil {
 		return "", fmt.Errorf("build %s: %w", name, err)
 	}
@@ -33,7 +32,7 @@ func build(ctx context.Context, module, pkg, name string) (string, error) {
 func outdated(ctx context.Context, peer string, modules ...string) {
 	const format = "{{with .Update}}compat: {{.Path}} has a newer release, {{.Version}}: run go get in e2e/compat/peers/%s{{end}}"
 	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-m", "-u", "-f", fmt.Sprintf(format, peer)}, modules...)...)
-	cmd.Dir, cmd.Env, cmd.Stdout = filepath.Join("e2e/compat/peers", peer), append(os.Environ(), "GOTOOLCHAIN=auto"), os.Stderr
+	cmd.Dir, cmd.Stdout = filepath.Join("e2e/compat/peers", peer), os.Stderr
 	_ = cmd.Run()
 }
 

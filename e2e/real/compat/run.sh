@@ -6,7 +6,7 @@
 set -eu
 [ -n "${REPO:-}" ] || (cd e2e/bench && sh ../../hack/test.sh -timeout 20m -run "$RUN" .)
 if [ -z "${REPO:-}$RUN" ]; then
-	module=$(GOTOOLCHAIN=auto "$GO" -C e2e/compat/peers/argocd mod download -json github.com/argoproj/argo-cd/v3)
+	module=$("$GO" -C e2e/compat/peers/argocd mod download -json github.com/argoproj/argo-cd/v3)
 	ARGOCD_SOURCE=$(echo "$module" | sed -n 's/.*"Dir": "\(.*\)",/\1/p') \
 		sh hack/test.sh -tags real -run '^TestExamplesOfArgoCD$' ./manifests/health
 fi

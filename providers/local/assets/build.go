@@ -45,7 +45,7 @@ func findGo(o Options) (*goCommand, error) {
 	path, err := exec.LookPath("go")
 	if err != nil {
 		return nil, fmt.Errorf("programs that cannot be downloaded must be built: "+
-			"install Go 1.26, or set REFLOAT_ASSETS to a directory with prebuilt ones: %w", err)
+			"install Go 1.27, or set REFLOAT_ASSETS to a directory with prebuilt ones: %w", err)
 	}
 	return &goCommand{path: path, clock: o.Clock, progress: o.Progress}, nil
 }

@@ -20,7 +20,7 @@ func tiny(source string) recipe {
 	return recipe{
 		name: "tiny", target: ".", module: "example.com/tiny", version: "(devel)", cost: "a second",
 		files: map[string][]byte{
-			"go.mod":  []byte("module example.com/tiny\n\ngo 1.26.0\n"),
+			"go.mod":  []byte("module example.com/tiny\n\ngo 1.27.0\n"),
 			"main.go": []byte(source),
 		},
 	}
