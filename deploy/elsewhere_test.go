@@ -94,7 +94,7 @@ func workElsewhere(t *testing.T, access *rest.Config) {
 	if obs, err := far.Observe(ctx, "fleet", "isle"); err != nil || obs.Exists && obs.DeletingSince.IsZero() {
 		t.Errorf("after the deletion: %+v, %v", obs, err)
 	}
-	if err := far.Client.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "other", Name: "a"}}); err == nil {
+	if err := far.Client.Create(ctx, &corev1.Secret{Namespace: "other", Name: "a"}); err == nil {
 		t.Error("the account writes to another namespace")
 	}
 }

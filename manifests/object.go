@@ -105,9 +105,9 @@ func (o Origin) In(unit string) Origin {
 
 // ParseOrigin reverses Origin.String.
 func ParseOrigin(text string) Origin {
-	if i := strings.LastIndex(text, ":"); i >= 0 {
-		if line, err := strconv.Atoi(text[i+1:]); err == nil {
-			return Origin{File: text[:i], Line: line}
+	if file, number, found := strings.CutLast(text, ":"); found {
+		if line, err := strconv.Atoi(number); err == nil {
+			return Origin{File: file, Line: line}
 		}
 	}
 	return Origin{File: text}

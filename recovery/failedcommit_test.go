@@ -5,8 +5,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -16,7 +14,7 @@ func TestRecordFailedCommit(t *testing.T) {
 	now := time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 	known := &v1beta1.FailedCommit{Commit: "a", Run: "first"}
 	ended := func(commit string, phase v1beta1.Phase, reason string) *v1beta1.RecoveryRun {
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}, Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationDrill}}
+		run := &v1beta1.RecoveryRun{Name: "run", Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationDrill}}
 		run.Status.Pinned = &v1beta1.PinnedInputs{Commit: commit}
 		run.Status.Target = &v1beta1.Incarnation{UID: "made"}
 		if reason == "" {

@@ -11,8 +11,7 @@ import (
 // AsFault returns the Fault for an error that a retry cannot fix, otherwise nil. The typed errors
 // of providers/capi are faults, except NotReadyError.
 func AsFault(err error) *Fault {
-	var fault *Fault
-	if errors.As(err, &fault) {
+	if fault, ok := errors.AsType[*Fault](err); ok {
 		return fault
 	}
 	var (

@@ -173,7 +173,7 @@ type decider struct {
 }
 
 func newDecider(t *Timetable, o Observed) *decider {
-	return &decider{table: t, seen: o, Decision: Decision{Action: Rest, Handled: map[v1beta1.Direction]Handled{}}}
+	return &decider{table: t, seen: o, Action: Rest, Handled: map[v1beta1.Direction]Handled{}}
 }
 
 // latest returns the latest of the due times, and records the results of the others.

@@ -4,8 +4,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -83,10 +81,10 @@ func TestDrillsLeaveTheTimetableAlone(t *testing.T) {
 }
 
 func TestOnlyDrillsOverlapWithNothing(t *testing.T) {
-	drills := v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "drills"}, Spec: *monthly()}
+	drills := v1beta1.RecoverySchedule{Name: "drills", Spec: *monthly()}
 	drills.Spec.Teardown, drills.Spec.Rebuild = nil, nil
-	hours := v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "hours"}, Spec: *office()}
-	plans := []*v1beta1.RecoveryPlan{{ObjectMeta: metav1.ObjectMeta{Name: "dev"}}}
+	hours := v1beta1.RecoverySchedule{Name: "hours", Spec: *office()}
+	plans := []*v1beta1.RecoveryPlan{{Name: "dev"}}
 	for _, s := range []*v1beta1.RecoverySchedule{&drills, &hours} {
 		if plan, other := Overlap(s, []v1beta1.RecoverySchedule{drills, hours}, plans); plan != "" {
 			t.Errorf("%s overlaps with %s", s.Name, other)

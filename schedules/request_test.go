@@ -117,9 +117,9 @@ func TestNoticeAndHolds(t *testing.T) {
 
 // TestUnwanted checks runs whose schedule changed while no controller was running.
 func TestUnwanted(t *testing.T) {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{Name: "dev"}
 	schedule := func(change func(*v1beta1.RecoverySchedule)) *v1beta1.RecoverySchedule {
-		s := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "night", UID: "night"}, Spec: *office()}
+		s := &v1beta1.RecoverySchedule{Name: "night", UID: "night", Spec: *office()}
 		change(s)
 		return s
 	}

@@ -15,7 +15,7 @@ func entryOf(operation v1beta1.Direction, nominal string, status v1beta1.Recover
 	entry := &v1beta1.ScheduleRecord{Transitions: []v1beta1.Transition{
 		{Operation: operation, Nominal: nominal, Outcome: v1beta1.OutcomeRequested, Run: "run"},
 	}}
-	run := v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}, Status: status}
+	run := v1beta1.RecoveryRun{Name: "run", Status: status}
 	run.Spec.Operation = v1beta1.Operation(operation)
 	RecordRuns(entry, "dev", []v1beta1.RecoveryRun{run}, time.Time{})
 	return entry
@@ -73,8 +73,8 @@ func TestSummaryTellsHoldsFromSnoozes(t *testing.T) {
 	for generateName, want := range map[string]string{SnoozePrefix("dev"): "1 snoozed", "": "1 held"} {
 		for _, until := range []string{"2026-11-30 23:00", "2026-12-01 09:00"} {
 			hold := HoldOf(&v1beta1.Hold{
-				ObjectMeta: metav1.ObjectMeta{Name: "release", GenerateName: generateName},
-				Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: &metav1.Time{Time: at(t, until)}},
+				Name: "release", GenerateName: generateName,
+				Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: &metav1.Time{Time: at(t, until)}},
 			})
 			d := table.Decide(Observed{Now: at(t, "2026-11-30 20:00"), Since: at(t, "2026-11-30 12:00"), State: Up, Holds: []Hold{hold}})
 			seen, entry := Observed{Postponed: d.Postponed}, &v1beta1.ScheduleRecord{}

@@ -189,6 +189,6 @@ func (t *Trial) nameAside() {
 
 // ignores reports whether .refloat.yaml ignores a rule for a file or directory.
 func (t *Trial) ignores(rule, name string) bool {
-	f := lint.Finding{Problem: manifests.Problem{Rule: rule, Origin: manifests.Origin{File: name}}}
+	f := lint.Finding{Rule: rule, File: name}
 	return slices.ContainsFunc(t.config.Ignore, func(i lint.Ignore) bool { return i.Selects(f) })
 }

@@ -132,7 +132,7 @@ func (t *Trial) checkApart(ctx context.Context, c target, faults []manifests.Pro
 		if ctx.Err() != nil || err != nil && !slices.Contains(c.Guessed, p) {
 			return nil, errors.Join(err, ctx.Err())
 		} else if err != nil {
-			found = []manifests.Problem{{Origin: manifests.Origin{File: p}, Message: err.Error()}}
+			found = []manifests.Problem{{File: p, Message: err.Error()}}
 		}
 		if found == nil {
 			good = append(good, alone)

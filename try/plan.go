@@ -71,7 +71,7 @@ func Plan(r Request) (plan *v1beta1.RecoveryPlan, omitted int) {
 	for _, m := range r.Options.Sources.Mirrors {
 		spec.DependencyMirrors = append(spec.DependencyMirrors, v1beta1.Mirror{From: m.From, To: m.To})
 	}
-	return &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: r.Name}, Spec: spec}, omitted
+	return &v1beta1.RecoveryPlan{Namespace: metav1.NamespaceDefault, Name: r.Name, Spec: spec}, omitted
 }
 
 func statePaths(paths []string, o gitops.Options) (all []v1beta1.StatePath) {
@@ -142,7 +142,7 @@ func overrides(objects []manifests.Object) (list []v1beta1.DrillOverride, omitte
 	}
 	for _, o := range objects {
 		gk := o.GroupKind()
-		entry := v1beta1.DrillOverride{ObjectPattern: v1beta1.ObjectPattern{Group: gk.Group, Kind: gk.Kind}}
+		entry := v1beta1.DrillOverride{Group: gk.Group, Kind: gk.Kind}
 		switch builtIn := builtin.Lookup(gk) != nil; {
 		case builtIn && slices.Contains(workloads, gk.Kind):
 			entry.Action, entry.Reason = v1beta1.DrillKeep, "pods in the sandbox cannot connect to other machines"

@@ -55,7 +55,7 @@ func (t *Trial) targets() ([]target, error) {
 func (t *Trial) chosen() (all []target, err error) {
 	switch {
 	case t.Rendered:
-		return []target{{Cluster: entry.Cluster{Paths: []string{"."}}}}, nil
+		return []target{{Paths: []string{"."}}}, nil
 	case len(t.Paths) > 0:
 		all = t.withValues([]entry.Cluster{{Paths: t.fromRoot(t.Paths)}})
 	case len(t.config.Clusters) > 0 && len(t.Values) == 0:
@@ -112,7 +112,7 @@ func (t *Trial) withValues(clusters []entry.Cluster) (all []target) {
 func (t *Trial) configured() []target {
 	var all, near []target
 	for _, c := range t.config.Clusters {
-		one := target{Cluster: entry.Cluster{Name: c.Name, Values: map[string][]string{}}, namespaces: map[string]string{}, argoCD: c.ArgoCD}
+		one := target{Name: c.Name, Values: map[string][]string{}, namespaces: map[string]string{}, argoCD: c.ArgoCD}
 		for _, s := range c.State {
 			p := path.Clean("./" + s.Path)
 			one.Paths, one.Values[p], one.namespaces[p] = append(one.Paths, p), s.ValuesFiles, s.Namespace
@@ -235,10 +235,10 @@ func (t *Trial) unreadFaults(c target) (faults []manifests.Problem) {
 	}
 	for _, u := range first {
 		f := manifests.Problem{
-			Rule:   manifests.NotChecked,
-			Origin: manifests.Origin{File: u.File},
-			Fix:    "Write its manifests to a directory, and check that: refloat try --rendered DIR.",
-			Err:    confinement(t.current.FS, u.Tool, files[u.Name()]),
+			Rule: manifests.NotChecked,
+			File: u.File,
+			Fix:  "Write its manifests to a directory, and check that: refloat try --rendered DIR.",
+			Err:  confinement(t.current.FS, u.Tool, files[u.Name()]),
 		}
 		f.Message = fmt.Sprintf("Refloat does not run %s, so it has not checked %s", u.Name(), some(files[u.Name()]))
 		if u.Tool != nil && u.Tool.Command != "" {
@@ -267,9 +267,8 @@ func confinement(tree fs.FS, tool *tools.Tool, files []string) error {
 func (t *Trial) ignoredFiles() (all []lint.Finding) {
 	for _, u := range t.survey.Unread {
 		if t.ignores(manifests.NotChecked, u.File) {
-			all = append(all, lint.Finding{Fingerprint: u.File, IgnoredByFile: true, Problem: manifests.Problem{
-				Rule: manifests.NotChecked, Severity: lint.Warning, Origin: manifests.Origin{File: u.File}, Message: "it is for " + u.Name(),
-			}})
+			all = append(all, lint.Finding{Fingerprint: u.File, IgnoredByFile: true,
+				Rule: manifests.NotChecked, Severity: lint.Warning, File: u.File, Message: "it is for " + u.Name()})
 		}
 	}
 	return all

@@ -119,11 +119,11 @@ func TestVerdictWithContainers(t *testing.T) {
 
 func TestBaseHidesOnlyOldFindings(t *testing.T) {
 	base := &lint.Report{Findings: []lint.Finding{
-		{Fingerprint: "same", Problem: manifests.Problem{Severity: lint.Error}}, {Fingerprint: "worse", Problem: manifests.Problem{Severity: lint.Warning}},
-		{Fingerprint: "more", Problem: manifests.Problem{Severity: lint.Error}}, {Fingerprint: "unread", Problem: manifests.Problem{Rule: "not-checked"}},
+		{Fingerprint: "same", Severity: lint.Error}, {Fingerprint: "worse", Severity: lint.Warning},
+		{Fingerprint: "more", Severity: lint.Error}, {Fingerprint: "unread", Rule: "not-checked"},
 	}}
 	now := &lint.Report{Findings: []lint.Finding{
-		base.Findings[0], {Fingerprint: "worse", Problem: manifests.Problem{Severity: lint.Error}}, {Fingerprint: "more", Also: []manifests.ID{{}}, Problem: manifests.Problem{Severity: lint.Error}}, base.Findings[3],
+		base.Findings[0], {Fingerprint: "worse", Severity: lint.Error}, {Fingerprint: "more", Also: []manifests.ID{{}}, Severity: lint.Error}, base.Findings[3],
 	}}
 	if c := Linted(nil, now, base); c.Old != 1 || c.Findings[0].Fingerprint != "worse" {
 		t.Errorf("%d old, new: %+v", c.Old, c.Findings)

@@ -35,7 +35,7 @@ func installForFleet(t *testing.T, config *rest.Config) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := served(t, config).Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "fleet"}}); err != nil {
+	if err := served(t, config).Create(t.Context(), &corev1.Namespace{Name: "fleet"}); err != nil {
 		t.Fatal(err)
 	}
 	if err := testenv.Apply(t.Context(), config, objects); err != nil {

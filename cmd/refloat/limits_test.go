@@ -30,7 +30,7 @@ func limitOfTheController(t *testing.T, c client.WithWatch) {
 	defer repository.Close()
 	defer close(silence)
 	for _, name := range []string{"a", "b", "c"} {
-		plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
+		plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: name}
 		plan.Spec.Source.URL = repository.URL + "/" + name + ".git"
 		plan.Spec.Cluster, plan.Spec.State = v1beta1.ClusterTemplate{Name: name, Path: "capi"}, []v1beta1.StatePath{{Path: "state"}}
 		if err := c.Create(t.Context(), plan); err != nil {
@@ -40,7 +40,7 @@ func limitOfTheController(t *testing.T, c client.WithWatch) {
 	// A schedule ignores the times before its creation, so a creation that was too slow is repeated for the minute after.
 	for {
 		next := time.Now().UTC().Truncate(time.Minute).Add(time.Minute)
-		schedule := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", GenerateName: "always-up-"}}
+		schedule := &v1beta1.RecoverySchedule{Namespace: "fleet", GenerateName: "always-up-"}
 		schedule.Spec.PlanSelector = &metav1.LabelSelector{}
 		schedule.Spec.Rebuild = &v1beta1.RebuildTimes{Cron: v1beta1.CronExpression(next.Format("15:04"))}
 		if err := c.Create(t.Context(), schedule); err != nil {

@@ -32,7 +32,7 @@ func metricsAreGuarded(t *testing.T, config *rest.Config, address string) {
 		return answer.Status.Token
 	}
 	_, err := api.RbacV1().ClusterRoleBindings().Create(t.Context(), &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: "metrics"}, RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "refloat-metrics-reader"},
+		Name: "metrics", RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "refloat-metrics-reader"},
 		Subjects: []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: deploy.Namespace, Name: deploy.Scheduler}},
 	}, metav1.CreateOptions{})
 	if err != nil {

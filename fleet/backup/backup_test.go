@@ -17,7 +17,6 @@ import (
 
 	"filippo.io/age"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -88,8 +87,8 @@ func (d dying) Update(ctx context.Context, o client.Object, options ...client.Up
 func TestMismatch(t *testing.T) {
 	node := func(machine string) corev1.Node {
 		return corev1.Node{
-			ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{"cluster.x-k8s.io/machine": machine}},
-			Spec:       corev1.NodeSpec{ProviderID: "id-" + machine},
+			Annotations: map[string]string{"cluster.x-k8s.io/machine": machine},
+			Spec:        corev1.NodeSpec{ProviderID: "id-" + machine},
 		}
 	}
 	const machine = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: a}, spec: {providerID: id-a}}`

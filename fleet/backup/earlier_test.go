@@ -79,7 +79,7 @@ func TestSecondLossBeforeUnpause(t *testing.T) {
 }
 
 func TestTwoRestoresAtOnce(t *testing.T) {
-	first := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: progressName}, Data: map[string]string{keyPhase: phaseWriting}}
+	first := &corev1.ConfigMap{Name: progressName, Data: map[string]string{keyPhase: phaseWriting}}
 	m := &Management{Client: fake.NewClientBuilder().Build()}
 	must(t, m.Client.Create(t.Context(), first))
 	second := first.DeepCopy()

@@ -169,8 +169,8 @@ func (m *Management) begin(ctx context.Context, b *Backup, objects []*object) (*
 		return nil, err
 	}
 	record = &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: progressName},
-		Data:       map[string]string{keyBackup: digest, keyPhase: phaseWriting, "takenAt": b.TakenAt.UTC().Format("2006-01-02T15:04:05.000Z")},
+		Namespace: metav1.NamespaceSystem, Name: progressName,
+		Data: map[string]string{keyBackup: digest, keyPhase: phaseWriting, "takenAt": b.TakenAt.UTC().Format("2006-01-02T15:04:05.000Z")},
 	}
 	if err := m.Client.Create(ctx, record); apierrors.IsAlreadyExists(err) {
 		return nil, errOtherRestore

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -32,7 +31,7 @@ type racing struct{ client.WithWatch }
 
 func (r racing) Create(ctx context.Context, o client.Object, options ...client.CreateOption) error {
 	if o.GetName() == "up-ca" || o.GetName() == "git" {
-		first := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: o.GetName()}, StringData: map[string]string{"tls.key": "new"}}
+		first := &corev1.Secret{Namespace: o.GetNamespace(), Name: o.GetName(), StringData: map[string]string{"tls.key": "new"}}
 		if err := r.WithWatch.Create(ctx, first, client.FieldOwner("provider")); err != nil {
 			return err
 		}

@@ -263,9 +263,9 @@ func (m *Management) OldAnswers(ctx context.Context, b *Backup) bool {
 		return false // this cluster has its address now
 	}
 	old, err := kubernetes.NewForConfig(&rest.Config{
-		Host:            b.Source.Server,
-		Timeout:         answerTimeout,
-		TLSClientConfig: rest.TLSClientConfig{CAData: b.Source.CA},
+		Host:    b.Source.Server,
+		Timeout: answerTimeout,
+		CAData:  b.Source.CA,
 	})
 	if err != nil {
 		return false

@@ -27,8 +27,8 @@ func TestChoose(t *testing.T) {
 	} {
 		var plans []v1beta1.RecoveryPlan
 		for i, paths := range strings.Fields(c.plans) {
-			plan := v1beta1.RecoveryPlan{}
-			plan.Name = fmt.Sprint("p", i)
+			plan := v1beta1.RecoveryPlan{
+				Name: fmt.Sprint("p", i)}
 			for p := range strings.SplitSeq(paths, ",") {
 				plan.Spec.State = append(plan.Spec.State, v1beta1.StatePath{Path: p, Namespace: plan.Name})
 			}

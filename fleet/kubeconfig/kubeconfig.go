@@ -151,8 +151,8 @@ func (c *Context) Credential(ctx context.Context, forward *exec.Cmd) (*clientaut
 		return nil, err
 	}
 	return &clientauthentication.ExecCredential{
-		TypeMeta: metav1.TypeMeta{APIVersion: clientauthentication.SchemeGroupVersion.String(), Kind: "ExecCredential"},
-		Status:   &clientauthentication.ExecCredentialStatus{Token: token, ExpirationTimestamp: new(metav1.NewTime(time.Now().Add(recheck)))},
+		APIVersion: clientauthentication.SchemeGroupVersion.String(), Kind: "ExecCredential",
+		Status: &clientauthentication.ExecCredentialStatus{Token: token, ExpirationTimestamp: new(metav1.NewTime(time.Now().Add(recheck)))},
 	}, nil
 }
 

@@ -14,7 +14,6 @@ import (
 	"sync"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/clock"
@@ -120,7 +119,7 @@ func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft,
 	if err != nil || !obs.Exists {
 		return nil, cmp.Or[error](err, &capi.NotFoundError{Namespace: i.namespace, Name: name})
 	}
-	d := &Draft{Plan: &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: i.namespace, Name: name}}}
+	d := &Draft{Plan: &v1beta1.RecoveryPlan{Namespace: i.namespace, Name: name}}
 	d.Plan.Spec.Cluster.Name = name
 	if err := i.fromOwner(ctx, d, obs); err != nil {
 		d.Notes = append(d.Notes, err.Error())
@@ -231,7 +230,7 @@ func (i *Importer) render(ctx context.Context, d *Draft) *template.Manifests {
 		}
 	}
 	request := engine.RequestFor(*spec, i.namespace, spec.Cluster.Name, "", engine.Access{})
-	rendered, err := engine.RenderCluster(ctx, snapshot, request, gitops.Options{Options: render.Options{Decrypt: withoutKeys{draft: d}}})
+	rendered, err := engine.RenderCluster(ctx, snapshot, request, gitops.Options{Decrypt: withoutKeys{draft: d}})
 	var m *template.Manifests
 	if err == nil {
 		m, err = rendered.Parse(request)

@@ -101,7 +101,7 @@ func answerTo(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, di
 		return nil, fmt.Errorf("ask the management cluster for your user name: %w", err)
 	}
 	return &v1beta1.RunApproval{
-		ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, GenerateName: run.Name + "-"},
+		Namespace: run.Namespace, GenerateName: run.Name + "-",
 		Spec: v1beta1.RunApprovalSpec{
 			RunRef:     v1beta1.RunReference{Name: run.Name},
 			Digest:     digest,

@@ -19,11 +19,9 @@ import (
 func Temporary(desired *v1beta1.RecoveryPlan) *v1beta1.RecoveryPlan {
 	const longest = 40
 	return &v1beta1.RecoveryPlan{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: desired.Namespace, Name: text.Bounded(desired.Name, longest) + "-file-" + rand.String(5),
-			Labels: map[string]string{keys.LabelTemporary: "true"},
-		},
-		Spec: *desired.Spec.DeepCopy(),
+		Namespace: desired.Namespace, Name: text.Bounded(desired.Name, longest) + "-file-" + rand.String(5),
+		Labels: map[string]string{keys.LabelTemporary: "true"},
+		Spec:   *desired.Spec.DeepCopy(),
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -43,14 +42,14 @@ func Restore(
 		return nil
 	}
 	// A user without rights for namespaces can still restore into one that exists.
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: p.Plan.Namespace}}
+	namespace := &corev1.Namespace{Name: p.Plan.Namespace}
 	err := created("namespace", namespace.Name, c.Create(ctx, namespace))
 	if err != nil && !apierrors.IsForbidden(err) {
 		return "", err
 	}
 	plan := &v1beta1.RecoveryPlan{
-		ObjectMeta: metav1.ObjectMeta{Namespace: p.Plan.Namespace, Name: p.Plan.Name, Labels: p.Setting.Labels},
-		Spec:       p.PlanSpec(),
+		Namespace: p.Plan.Namespace, Name: p.Plan.Name, Labels: p.Setting.Labels,
+		Spec: p.PlanSpec(),
 	}
 	existing, err := (&access.Access{Reader: c}).SharingPlans(ctx, plan.Namespace, "", plan.Spec.Cluster.Name)
 	if err != nil {

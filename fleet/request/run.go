@@ -11,7 +11,6 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilrand "k8s.io/apimachinery/pkg/util/rand"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -56,7 +55,7 @@ func Run(
 	spec.Expect.Cluster = cmp.Or(spec.Expect.Cluster, plan.Spec.Cluster.Name)
 	// The name is chosen here, so that the run can be found if the answer gets lost.
 	name := text.NamePrefix(plan.Name, maxPrefix) + "-" + verb + "-" + utilrand.String(5)
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: name}, Spec: spec}
+	run := &v1beta1.RecoveryRun{Namespace: plan.Namespace, Name: name, Spec: spec}
 	if err := create(ctx, c, run); err != nil {
 		return nil, err
 	}

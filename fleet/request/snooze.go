@@ -75,7 +75,7 @@ func (a *agenda) snooze(plan *v1beta1.RecoveryPlan, now, until time.Time, reason
 		return Snoozed{}, RefusedError(fmt.Sprintf("too long: schedule %s can delay the teardown of plan %s by at most %s (until %s)",
 			strictest.Schedule, plan.Name, text.Duration(strictest.Limit), at(strictest.Latest())))
 	}
-	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, GenerateName: schedules.SnoozePrefix(plan.Name)}}
+	hold := &v1beta1.Hold{Namespace: plan.Namespace, GenerateName: schedules.SnoozePrefix(plan.Name)}
 	hold.Spec = v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: plan.Name}, Until: &metav1.Time{Time: until}, Reason: reason}
 	message := fmt.Sprintf("cluster %s is protected until %s", plan.Spec.Cluster.Name, at(until))
 	switch caveat := a.caveat(plan); {

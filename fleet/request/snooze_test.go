@@ -19,10 +19,10 @@ import (
 // one.
 func TestSnoozeInTheQueue(t *testing.T) {
 	due := time.Date(2026, 11, 30, 20, 0, 0, 0, time.UTC)
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
-	schedule := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "night", UID: "night"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev"}
+	schedule := &v1beta1.RecoverySchedule{Namespace: "fleet", Name: "night", UID: "night"}
 	schedule.Spec.PlanRef, schedule.Spec.Teardown = &v1beta1.PlanReference{Name: "dev"}, &v1beta1.TeardownTimes{Cron: "0 20 * * *"}
-	queued := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "waits"}}
+	queued := &v1beta1.RecoveryRun{Namespace: "fleet", Name: "waits"}
 	queued.Spec = v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationTeardown,
 		Schedule: &v1beta1.ScheduledTime{Name: "night", UID: "night", Due: metav1.NewMicroTime(due)},
@@ -66,7 +66,7 @@ func TestSnoozeAfterTheStart(t *testing.T) {
 			r.Spec.Schedule, r.Spec.Overrides = nil, []v1beta1.Override{v1beta1.OverrideHolds}
 		}, "does not stop run first"},
 	} {
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "first"}}
+		run := &v1beta1.RecoveryRun{Namespace: "fleet", Name: "first"}
 		run.Spec.PlanRef.Name, run.Spec.Operation, run.Status.StartedAt = "dev", v1beta1.OperationTeardown, &started
 		run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "night", Due: started}
 		test.change(run)
@@ -81,14 +81,14 @@ func TestSnoozeAfterTheStart(t *testing.T) {
 var evening = time.Date(2026, 11, 30, 17, 0, 0, 0, time.FixedZone("CET", 3600))
 
 func planNamed(name string) *v1beta1.RecoveryPlan {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: name}
 	plan.Spec.Cluster.Name = name
 	return plan
 }
 
 // nightly deletes the cluster of plan dev at 20:00 in Rome.
 func nightly() *v1beta1.RecoverySchedule {
-	return &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "night"}, Spec: v1beta1.RecoveryScheduleSpec{
+	return &v1beta1.RecoverySchedule{Namespace: "fleet", Name: "night", Spec: v1beta1.RecoveryScheduleSpec{
 		PlanRef: &v1beta1.PlanReference{Name: "dev"}, TimeZone: "Europe/Rome", Teardown: &v1beta1.TeardownTimes{Cron: "20:00"},
 	}}
 }
@@ -137,14 +137,14 @@ func TestSnooze(t *testing.T) {
 }
 
 func TestUnsnooze(t *testing.T) {
-	delayed := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	delayed := &v1beta1.ClusterRecord{Namespace: "fleet", Name: "dev"}
 	delayed.Status.Schedules = []v1beta1.ScheduleRecord{{
 		Name: nightly().Name, PlanUID: planNamed("dev").UID,
 		Transitions: []v1beta1.Transition{{Operation: v1beta1.DirectionTeardown, Outcome: v1beta1.OutcomePostponed}},
 	}}
 	audit := &v1beta1.Hold{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-x7k2p", GenerateName: "dev-"},
-		Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Reason: "audit"},
+		Namespace: "fleet", Name: "dev-x7k2p", GenerateName: "dev-",
+		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Reason: "audit"},
 	}
 	for says, test := range map[string]struct {
 		plan    *v1beta1.RecoveryPlan

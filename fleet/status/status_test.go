@@ -105,7 +105,7 @@ func TestBuild(t *testing.T) {
 		}}, "!Up, today 20:00, rebuilt from recovery point p, not from Git"},
 		"GitOps is suspended": {changes{suspended(v1beta1.SuspendedCluster{Message: "no fix"})},
 			"!Up, today 20:00, GitOps is suspended at commit c0ffee of a recovery point; no fix"},
-		"after an attack": {changes{suspended(v1beta1.SuspendedCluster{GitOpsSuspension: v1beta1.GitOpsSuspension{AfterAttack: true}})},
+		"after an attack": {changes{suspended(v1beta1.SuspendedCluster{AfterAttack: true})},
 			"!Up, today 20:00, GitOps is suspended at commit c0ffee after an attack; when the repository is clean: refloat cluster release dev"},
 		"a release has begun": {changes{suspended(v1beta1.SuspendedCluster{ReleasedAt: &metav1.Time{Time: now}, Message: "no hub"})},
 			"!Up, today 20:00, GitOps is being resumed; no hub"},

@@ -17,7 +17,7 @@ func TestFair(t *testing.T) {
 	add := func(keys string) {
 		for key := range strings.FieldsSeq(keys) {
 			namespace, name, _ := strings.Cut(key, "/")
-			queue.Add(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}})
+			queue.Add(reconcile.Request{Namespace: namespace, Name: name})
 		}
 	}
 	add("a/x a/y a/z a/1 a/2 a/3 a/1 b/1 c/later b/2 a/failover")

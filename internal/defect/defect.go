@@ -13,8 +13,7 @@ import (
 // only their type is returned.
 func Words(p any) string {
 	if err, ok := p.(error); ok {
-		var known runtime.Error
-		if errors.As(err, &known) {
+		if known, ok := errors.AsType[runtime.Error](err); ok {
 			return known.Error()
 		}
 	}

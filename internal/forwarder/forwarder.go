@@ -34,9 +34,8 @@ type Upstream struct {
 
 // Config returns the access to the API server. It uses HTTP/1.1, because HTTP/2 has no upgrades.
 func (u Upstream) Config() *rest.Config {
-	return &rest.Config{Host: u.Server, BearerToken: u.Token, TLSClientConfig: rest.TLSClientConfig{
-		ServerName: u.ServerName, CAData: u.CA, NextProtos: []string{"http/1.1"},
-	}}
+	return &rest.Config{Host: u.Server, BearerToken: u.Token,
+		ServerName: u.ServerName, CAData: u.CA, NextProtos: []string{"http/1.1"}}
 }
 
 // controlPath answers GET to show that the forwarder runs, and DELETE by stopping it.
@@ -112,7 +111,7 @@ func refuse(w http.ResponseWriter, code int32, reason metav1.StatusReason, messa
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(int(code))
 	_ = json.NewEncoder(w).Encode(metav1.Status{ // the client may be gone
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Status: metav1.StatusFailure, Code: code, Reason: reason, Message: message,
+		APIVersion: "v1", Kind: "Status", Status: metav1.StatusFailure, Code: code, Reason: reason, Message: message,
 	})
 }
 

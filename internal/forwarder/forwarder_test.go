@@ -56,7 +56,7 @@ func upstream(t *testing.T, name string) (*httptest.Server, Entry) {
 	server.StartTLS()
 	t.Cleanup(server.Close)
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
-	return server, Entry{Upstream: Upstream{Server: server.URL, CA: ca, Token: "of-" + name}}
+	return server, Entry{Server: server.URL, CA: ca, Token: "of-" + name}
 }
 
 func send(t *testing.T, s *State, token, method, url string, header http.Header) *http.Response {
@@ -93,7 +93,7 @@ func TestForwarder(t *testing.T) {
 	expect(token, "GET", pods, 503, "does not answer")
 
 	_, entry = upstream(t, "new")
-	check(t, s.Save(token, Entry{Upstream: Upstream{Server: entry.Server, CA: s.Certificate, Token: entry.Token}}))
+	check(t, s.Save(token, Entry{Server: entry.Server, CA: s.Certificate, Token: entry.Token}))
 	expect(token, "GET", pods, 503, "unknown authority")
 	check(t, s.Save(token, entry))
 	expect(token, "GET", pods, 200, "Bearer of-new")

@@ -87,8 +87,7 @@ func TLSConfig(server string, ca, certificate, key []byte) (*tls.Config, error) 
 func NewClient(o Options) *retryablehttp.Client {
 	c := retrying(NewPlainClient(o))
 	c.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
-		var refused Refusal
-		if errors.As(err, &refused) {
+		if _, ok := errors.AsType[Refusal](err); ok {
 			return false, err
 		}
 		return retryablehttp.DefaultRetryPolicy(ctx, response, err)

@@ -6,8 +6,8 @@ import "strings"
 func CutTag(image string) (repository, tag string) {
 	image, _, _ = strings.Cut(image, "@")
 	// A colon before a slash belongs to the port of the registry.
-	if i := strings.LastIndexByte(image, ':'); i > strings.LastIndexByte(image, '/') {
-		return image[:i], image[i+1:]
+	if before, after, found := strings.CutLast(image, ":"); found && !strings.Contains(after, "/") {
+		return before, after
 	}
 	return image, ""
 }

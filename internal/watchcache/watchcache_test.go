@@ -31,7 +31,7 @@ type server struct {
 var errRefused = errors.New("refused")
 
 func object(namespace, name, version string) *corev1.ConfigMap {
-	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, ResourceVersion: version}}
+	return &corev1.ConfigMap{Namespace: namespace, Name: name, ResourceVersion: version}
 }
 
 func (s *server) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
@@ -41,7 +41,7 @@ func (s *server) List(_ context.Context, list client.ObjectList, _ ...client.Lis
 		return errRefused
 	}
 	*list.(*corev1.ConfigMapList) = corev1.ConfigMapList{
-		ListMeta: metav1.ListMeta{ResourceVersion: "2"}, Items: []corev1.ConfigMap{*object("a", "one", "1"), *object("b", "two", "2")},
+		ResourceVersion: "2", Items: []corev1.ConfigMap{*object("a", "one", "1"), *object("b", "two", "2")},
 	}
 	return nil
 }

@@ -66,7 +66,7 @@ func TestFailedJobCrashed(t *testing.T) {
 func TestCheckOfReadyWorkloadDoesNotDelayTheEnd(t *testing.T) {
 	e, _ := waitingFor(t, nil, false)
 	e.tracker.look(0, "")
-	e.tracker.observed(&observed{observation: observation{Assessment: health.Assessment{Status: health.Healthy}}})
+	e.tracker.observed(&observed{Status: health.Healthy})
 	for underway, want := range map[int]bool{1: true, 2: false} { // the second task is not a check
 		if e.underway = underway; e.over() != want {
 			t.Errorf("with %d tasks, over is not %t", underway, want)
@@ -100,7 +100,7 @@ func TestReadinessBetweenCrashesDoesNotCount(t *testing.T) {
 		e, clock := waitingFor(t, container, tt.partial)
 		for _, step := range tt.steps {
 			if status, ok := map[rune]health.Status{'+': health.Healthy, '-': health.Progressing}[step]; ok {
-				e.tracker.observed(&observed{observation: observation{Assessment: health.Assessment{Status: status}}})
+				e.tracker.observed(&observed{Status: status})
 				continue
 			}
 			clock.Step(map[rune]time.Duration{'.': steadiness, ',': 2 * time.Second, '>': e.tracker.timeout(0) - time.Second}[step])

@@ -28,8 +28,8 @@ type tally struct {
 }
 
 func newTally(g *order.Graph) tally {
-	t := tally{status: make([]health.Status, g.Len()), wave: make([]int, g.Len()), left: make([]int, len(g.Waves))}
-	t.Total = g.Len()
+	t := tally{status: make([]health.Status, g.Len()), wave: make([]int, g.Len()), left: make([]int, len(g.Waves)),
+		Total: g.Len()}
 	for w, members := range g.Waves {
 		t.left[w] = len(members)
 		for _, i := range members {

@@ -3,6 +3,7 @@ package apply
 import (
 	"container/heap"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -121,9 +122,9 @@ func (s *scheduler) weigh() error {
 	if len(sequence) != len(s.nodes) {
 		return fmt.Errorf("the graph has a cycle: only %d of its %d nodes can be reached", len(sequence), len(s.nodes))
 	}
-	for at := len(sequence) - 1; at >= 0; at-- {
-		n := &s.nodes[sequence[at]]
-		n.weight = settles(s.graph.Nodes[sequence[at]])
+	for _, s0 := range slices.Backward(sequence) {
+		n := &s.nodes[s0]
+		n.weight = settles(s.graph.Nodes[s0])
 		for _, d := range n.dependants {
 			n.weight = max(n.weight, s.nodes[d.node].weight+costs[d.gate])
 		}

@@ -60,8 +60,8 @@ func TestNewReportsReplaceThePendingStatus(t *testing.T) {
 	at := start.Add(30 * time.Second)
 	e.tracker.accepted(&answer{item: 0, seen: observation{version: "1", Assessment: health.Assessment{
 		Status: health.Progressing, Settles: &health.Settled{At: at, Status: health.Healthy}}}})
-	e.tracker.observed(&observed{item: 0, observation: observation{version: "2", Assessment: health.Assessment{
-		Status: health.Progressing, Message: "at work"}}})
+	e.tracker.observed(&observed{item: 0, version: "2",
+		Status: health.Progressing, Message: "at work"})
 	e.tracker.expire(at)
 	if e.tracker.tally.Healthy != 0 || e.tracker.items[0].seen.Message != "at work" {
 		t.Errorf("%s %q", e.tracker.items[0].seen.Status, e.tracker.items[0].seen.Message)

@@ -154,13 +154,13 @@ func (w *watcher) follow(ctx context.Context, r cluster.Resource, version string
 }
 
 func (w *watcher) tell(ctx context.Context, item int, u *unstructured.Unstructured) {
-	w.send(ctx, event{observed: &observed{item: item, observation: observation{
-		version: u.GetResourceVersion(), uid: u.GetUID(), Assessment: health.Assess(u, w.environment())}}})
+	w.send(ctx, event{observed: &observed{item: item,
+		version: u.GetResourceVersion(), uid: u.GetUID(), Assessment: health.Assess(u, w.environment())}})
 }
 
 func (w *watcher) gone(ctx context.Context, item int, version string) {
-	w.send(ctx, event{observed: &observed{item: item, observation: observation{
-		version: version, Assessment: health.Assess(nil, w.environment())}}})
+	w.send(ctx, event{observed: &observed{item: item,
+		version: version, Assessment: health.Assess(nil, w.environment())}})
 }
 
 // broken ends the run. Otherwise, it would wait forever for events of this watch.

@@ -20,7 +20,7 @@ func parse(t *testing.T, s string) map[string]any {
 }
 
 func resource(group, kind string, namespaced, status bool) Resource {
-	return Resource{GroupVersionResource: schema.GroupVersionResource{Group: group, Version: "v1"}, Kind: kind, Namespaced: namespaced, StatusSubresource: status}
+	return Resource{Group: group, Version: "v1", Kind: kind, Namespaced: namespaced, StatusSubresource: status}
 }
 
 func TestDesired(t *testing.T) {

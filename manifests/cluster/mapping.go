@@ -99,12 +99,12 @@ func definedBy(definition *unstructured.Unstructured) []Resource {
 	for _, version := range crd.Served {
 		_, status := nested.Map(crd.Versions[version], "subresources")["status"]
 		out = append(out, Resource{
-			GroupVersionResource: schema.GroupVersionResource{Group: crd.Kind.Group, Version: version, Resource: crd.Plural},
-			Kind:                 crd.Kind.Kind,
-			Namespaced:           crd.Namespaced,
-			StatusSubresource:    status,
-			Listable:             true,
-			Watchable:            true,
+			Group: crd.Kind.Group, Version: version, Resource: crd.Plural,
+			Kind:              crd.Kind.Kind,
+			Namespaced:        crd.Namespaced,
+			StatusSubresource: status,
+			Listable:          true,
+			Watchable:         true,
 		})
 	}
 	return out

@@ -29,7 +29,7 @@ func TestAnnouncements(t *testing.T) {
 			if (find(r, kind, "o") == nil) != left || changed(r, "Announcement") != left {
 				t.Errorf("want it left out: %v; changes %v", left, r.Changes)
 			}
-			if kept := drilled(t, object, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: kind}, Action: drill.Keep, Reason: "r"}}}); find(kept, kind, "o") == nil {
+			if kept := drilled(t, object, drill.Options{Overrides: []drill.Override{{Kind: kind, Action: drill.Keep, Reason: "r"}}}); find(kept, kind, "o") == nil {
 				t.Error("the plan allows it")
 			}
 		})
@@ -77,7 +77,7 @@ func TestKubeRouter(t *testing.T) {
 	if _, err := drill.Apply(parse(t, router), nil, drill.Options{}); err == nil || !strings.Contains(err.Error(), "--peer-router-ips") {
 		t.Errorf("it is not refused: %v", err)
 	}
-	drilled(t, router, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "Deployment"}, Action: drill.Keep, Reason: "r"}}})
+	drilled(t, router, drill.Options{Overrides: []drill.Override{{Kind: "Deployment", Action: drill.Keep, Reason: "r"}}})
 	for _, image := range []string{"quay.io/submariner/submariner-gateway:0.19", "ghcr.io/kube-vip/kube-vip:v1"} {
 		if stopped := drilled(t, deployment("d", `{containers: [{name: c, image: "`+image+`"}]}`), drill.Options{}); !changed(stopped, "KnownController") {
 			t.Errorf("%s runs: %v", image, stopped.Changes)

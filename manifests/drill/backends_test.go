@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 )
 
@@ -44,7 +43,7 @@ func TestBackendsOutside(t *testing.T) {
 				}
 			}
 			look(drilled(t, test.in+callers, drill.Options{}), test.away)
-			look(drilled(t, test.in+callers, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "Service"}, Action: drill.Keep, Reason: "r"}}}), false)
+			look(drilled(t, test.in+callers, drill.Options{Overrides: []drill.Override{{Kind: "Service", Action: drill.Keep, Reason: "r"}}}), false)
 		})
 	}
 }

@@ -99,8 +99,7 @@ func TestUnknownControllers(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := drill.Apply(parse(t, test.in), nil, drill.Options{})
-			var refused manifests.Problems
-			if !errors.As(err, &refused) {
+			if _, ok := errors.AsType[manifests.Problems](err); !ok {
 				t.Fatalf("not refused: %v", err)
 			}
 			for _, part := range []string{test.says, "s/all.yaml:", " a/d ", "{kind: Deployment, namespace: a, name: d, action: ScaleToZero} to spec.drill.overrides", "action: Keep"} {
@@ -146,7 +145,7 @@ func TestInvalidDrillSettings(t *testing.T) {
 		"a CronJob is suspended anyway":   {`{apiVersion: batch/v1, kind: CronJob, metadata: {name: d, namespace: a}, spec: {}}`, drill.ScaleToZero, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Name: "d"}, Action: test.action}}}
+			o := drill.Options{Overrides: []drill.Override{{Name: "d", Action: test.action}}}
 			r, err := drill.Apply(parse(t, test.in), nil, o)
 			if (err == nil) != (test.says == "") || err != nil && !strings.Contains(err.Error(), test.says) {
 				t.Fatalf("%v, want it to say %q", err, test.says)
@@ -156,7 +155,7 @@ func TestInvalidDrillSettings(t *testing.T) {
 			}
 		})
 	}
-	r := drilled(t, deployment("d", plain), drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Name: "mistyped"}, Action: drill.Omit}}})
+	r := drilled(t, deployment("d", plain), drill.Options{Overrides: []drill.Override{{Name: "mistyped", Action: drill.Omit}}})
 	if len(r.Warnings) != 1 || !strings.Contains(r.Warnings[0], "spec.drill.overrides[0] of the plan matches no object") {
 		t.Errorf("warnings %v", r.Warnings)
 	}
@@ -164,8 +163,8 @@ func TestInvalidDrillSettings(t *testing.T) {
 
 // TestFirstOverrideApplies checks objects that match several overrides, and that reasons are recorded.
 func TestFirstOverrideApplies(t *testing.T) {
-	keep := drill.Override{Pattern: manifests.Pattern{Name: "d"}, Action: drill.Keep, Reason: "reads only"}
-	omit := drill.Override{Pattern: manifests.Pattern{Namespace: "a"}, Action: drill.Omit, Reason: "too large"}
+	keep := drill.Override{Name: "d", Action: drill.Keep, Reason: "reads only"}
+	omit := drill.Override{Namespace: "a", Action: drill.Omit, Reason: "too large"}
 	if r := drilled(t, deployment("d", plain), drill.Options{Overrides: []drill.Override{keep, omit}}); find(r, "Deployment", "d") == nil {
 		t.Errorf("the second override applies: %v", r.Changes)
 	}
@@ -243,7 +242,7 @@ func TestIdentities(t *testing.T) {
 		"used by cert-manager":        {`{serviceAccountName: sa, containers: [{name: c, image: cert-manager-controller}]}`, drill.Options{}, false},
 		"unused":                      {plain, drill.Options{}, false},
 		"used by a storage driver":    {`{serviceAccountName: sa, containers: [{name: c, image: aws-ebs-csi-driver}]}`, drill.Options{}, true},
-		"used by an allowed workload": {`{serviceAccountName: sa, containers: [{name: c, image: x}]}`, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "Deployment"}, Action: drill.Keep, Reason: "r"}}}, true},
+		"used by an allowed workload": {`{serviceAccountName: sa, containers: [{name: c, image: x}]}`, drill.Options{Overrides: []drill.Override{{Kind: "Deployment", Action: drill.Keep, Reason: "r"}}}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := drilled(t, annotated+"\n---\n"+deployment("d", test.pod), test.o)
@@ -266,7 +265,7 @@ func TestCloudControllerManagers(t *testing.T) {
 	if find(r, "NetworkPolicy", "refloat-drill-open-ccm") != nil {
 		t.Error("it may connect to the outside")
 	}
-	kept := drilled(t, in, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "DaemonSet"}, Action: drill.Keep, Reason: "a name of its own"}}})
+	kept := drilled(t, in, drill.Options{Overrides: []drill.Override{{Kind: "DaemonSet", Action: drill.Keep, Reason: "a name of its own"}}})
 	if spec := jsonOf(t, find(kept, "DaemonSet", "ccm").Object); strings.Contains(spec, "nowhere") || !changed(kept, "Allowed") {
 		t.Errorf("the plan allows it: %s; changes %v", spec, kept.Changes)
 	}
@@ -275,7 +274,7 @@ func TestCloudControllerManagers(t *testing.T) {
 func TestNodeLabels(t *testing.T) {
 	in := deployment("d", `{nodeSelector: {kubernetes.io/os: linux, karpenter.sh/nodepool: a, pool: b}, containers: [{name: c, image: x/y}]}`)
 	karpenter := "\n---\n" + deployment("k", `{containers: [{name: c, image: karpenter}]}`)
-	keep := []drill.Override{{Pattern: manifests.Pattern{Group: "apps", Kind: "Deployment", Name: "d"}, Action: drill.Keep}}
+	keep := []drill.Override{{Group: "apps", Kind: "Deployment", Name: "d", Action: drill.Keep}}
 	for name, test := range map[string]struct {
 		in      string
 		o       drill.Options

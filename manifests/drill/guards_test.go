@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/keys"
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
@@ -100,7 +99,7 @@ func TestGuards(t *testing.T) {
 // TestAllowedLoadBalancer checks that the guard allows this Service by name.
 func TestAllowedLoadBalancer(t *testing.T) {
 	r := drilled(t, `{apiVersion: v1, kind: Service, metadata: {name: o, namespace: a}, spec: {type: LoadBalancer, ports: [{port: 80}]}}`,
-		drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "Service", Name: "o"}, Action: drill.Keep, Reason: "r"}}})
+		drill.Options{Overrides: []drill.Override{{Kind: "Service", Name: "o", Action: drill.Keep, Reason: "r"}}})
 	if kind := find(r, "Service", "o").Object["spec"].(map[string]any)["type"]; kind != "LoadBalancer" {
 		t.Errorf("type is %v", kind)
 	}

@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 )
 
@@ -42,7 +41,7 @@ func TestIngressesOfClouds(t *testing.T) {
 			if unserved && !changed(r, "LoadBalancer") {
 				t.Errorf("no change is recorded: %v", r.Changes)
 			}
-			kept := drilled(t, in, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "Ingress"}, Action: drill.Keep, Reason: "r"}}})
+			kept := drilled(t, in, drill.Options{Overrides: []drill.Override{{Kind: "Ingress", Action: drill.Keep, Reason: "r"}}})
 			if raw := jsonOf(t, find(kept, "Ingress", "o").Object); strings.Contains(raw, "refloat-drill") {
 				t.Errorf("the plan allows it: %s", raw)
 			}

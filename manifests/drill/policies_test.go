@@ -3,7 +3,6 @@ package drill_test
 import (
 	"testing"
 
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 )
 
@@ -49,7 +48,7 @@ func TestPoliciesOfNetworks(t *testing.T) {
 			if got != test.want || changed(r, "Egress") != (test.want != before) {
 				t.Errorf("%s, want %s; changes %v", got, test.want, r.Changes)
 			}
-			for _, o := range []drill.Options{{OpenEgress: true}, {Overrides: []drill.Override{{Pattern: manifests.Pattern{Name: "o"}, Action: drill.Keep, Reason: "r"}}}} {
+			for _, o := range []drill.Options{{OpenEgress: true}, {Overrides: []drill.Override{{Name: "o", Action: drill.Keep, Reason: "r"}}}} {
 				if kept := find(drilled(t, in, o), given.GetKind(), "o"); kept == nil || jsonOf(t, kept.Object["spec"]) != before {
 					t.Errorf("the plan allows it: %v", kept)
 				}

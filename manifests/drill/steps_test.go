@@ -64,7 +64,7 @@ func TestFailedStepsRefuse(t *testing.T) {
 			if !errors.As(err, &refused) || !strings.Contains(err.Error(), says) || strings.Contains(err.Error(), "geheim") {
 				t.Errorf("%v, want a refusal that says %q", err, says)
 			}
-			drilled(t, database, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "Database"}, Action: drill.Omit}}})
+			drilled(t, database, drill.Options{Overrides: []drill.Override{{Kind: "Database", Action: drill.Omit}}})
 		})
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 )
 
@@ -47,7 +46,7 @@ func TestRealDataIsNotMounted(t *testing.T) {
 			t.Errorf("the given objects were changed: %v", err)
 		}
 	}
-	kept := drilled(t, realVolumes, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "PersistentVolume"}, Action: drill.Keep, Reason: "a copy"}}})
+	kept := drilled(t, realVolumes, drill.Options{Overrides: []drill.Override{{Kind: "PersistentVolume", Action: drill.Keep, Reason: "a copy"}}})
 	if find(kept, "PersistentVolume", "data") == nil || find(kept, "PersistentVolumeClaim", "claim").Object["spec"].(map[string]any)["volumeName"] != "data" {
 		t.Errorf("the plan allows it: %v", kept.Changes)
 	}
@@ -66,7 +65,7 @@ func TestSharesOfPods(t *testing.T) {
 			if spec := jsonOf(t, find(r, "Deployment", "d").Object); strings.Contains(spec, `"csi"`) == real || strings.Contains(spec, "emptyDir") != real || changed(r, "Storage") != real {
 				t.Errorf("%s; changes %v", spec, r.Changes)
 			}
-			kept := drilled(t, in, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "Deployment"}, Action: drill.Keep, Reason: "a copy"}}})
+			kept := drilled(t, in, drill.Options{Overrides: []drill.Override{{Kind: "Deployment", Action: drill.Keep, Reason: "a copy"}}})
 			if spec := jsonOf(t, find(kept, "Deployment", "d").Object); !strings.Contains(spec, `"csi"`) {
 				t.Errorf("the plan allows it: %s", spec)
 			}
@@ -97,7 +96,7 @@ func TestClassesOfOneShare(t *testing.T) {
 					t.Errorf("%s claims %s", kind, spec)
 				}
 			}
-			kept := drilled(t, in, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "StorageClass"}, Action: drill.Keep, Reason: "a share for drills"}}})
+			kept := drilled(t, in, drill.Options{Overrides: []drill.Override{{Kind: "StorageClass", Action: drill.Keep, Reason: "a share for drills"}}})
 			if find(kept, "StorageClass", "c") == nil || changed(kept, "Storage") {
 				t.Errorf("the plan allows it: %v", kept.Changes)
 			}

@@ -34,7 +34,7 @@ func TestRestoreInGitNeverRunsInADrill(t *testing.T) {
 ---
 {apiVersion: velero.io/v1, kind: Restore, metadata: {name: morning, namespace: a}, spec: {scheduleName: nightly}}`
 	keep := func(name string) drill.Override {
-		return drill.Override{Pattern: manifests.Pattern{Name: name}, Action: drill.Keep}
+		return drill.Override{Name: name, Action: drill.Keep}
 	}
 	for _, overrides := range [][]drill.Override{nil, {keep("velero"), keep("morning")}} {
 		r := drilled(t, text, drill.Options{Overrides: overrides})
@@ -64,7 +64,7 @@ func TestOpenEgressNeedsConsentForUnknownKinds(t *testing.T) {
 {apiVersion: example.com/v1, kind: Mailer, metadata: {name: two, namespace: a}}
 ---
 {apiVersion: monitoring.coreos.com/v1, kind: ServiceMonitor, metadata: {name: harmless, namespace: a}}`)
-	keep := []drill.Override{{Pattern: manifests.Pattern{Kind: "Mailer"}, Action: drill.Keep}}
+	keep := []drill.Override{{Kind: "Mailer", Action: drill.Keep}}
 	for name, test := range map[string]struct {
 		drill.Options
 		refused int

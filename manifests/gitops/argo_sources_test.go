@@ -13,7 +13,6 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 )
@@ -105,7 +104,7 @@ func TestChartsOfApplications(t *testing.T) {
 	secret := BootstrapSecret{Kind: "Secret", Namespace: "argocd", Name: "charts", Labels: map[string]string{secretType: "repository"}, Data: map[string][]byte{
 		"url": []byte(server.Repository()), "username": []byte("reader"), "password": []byte(canary)}}
 	refused(t, repo, Options{}, "s", "answered 401")
-	refused(t, repo, Options{Options: render.Options{Offline: true}}, "s", "Application.argoproj.io argocd/demo (s/app.yaml:", "source 1, chart demo of", "is not fetched offline")
+	refused(t, repo, Options{Offline: true}, "s", "Application.argoproj.io argocd/demo (s/app.yaml:", "source 1, chart demo of", "is not fetched offline")
 	dead := Options{Sources: source.Options{Mirrors: source.Mirrors{{From: server.Repository(), To: "http://127.0.0.1:1/none"}}}}
 	refused(t, repo, dead, "s", "cannot be read", "--mirror")
 	with := Options{BootstrapSecrets: []BootstrapSecret{secret}}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/order"
-	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 const (
@@ -151,7 +150,7 @@ func TestDefinitionsWithoutArgoCDAreNotApplied(t *testing.T) {
 
 	elsewhere := strings.Replace(application("other", "x"), fleet, "https://git.example.com/else/where.git", 1)
 	repo["s/other.yaml"] = elsewhere
-	withoutNetwork := Options{Options: render.Options{Offline: true}}
+	withoutNetwork := Options{Offline: true}
 	refused(t, repo, withoutNetwork, "s", "s/other.yaml:2: Application argocd/other", "is another repository", "its objects would be missing, because the manifests do not install Argo CD")
 	r = expanded(t, repo.with(files{"s/argo.yaml": installArgo()}), withoutNetwork, "s")
 	if len(r.Skipped) != 1 || !r.Skipped[0].Unchecked() || !strings.Contains(r.Skipped[0].Error(), "is another repository") {

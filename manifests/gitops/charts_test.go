@@ -14,7 +14,6 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/chart"
 )
@@ -251,7 +250,7 @@ func TestAStatePathMayBeAChart(t *testing.T) {
 	}
 	r := expanded(t, repo, Options{}, "plain", "./deploy/web/")
 	same(t, "objects", listing(r), "ConfigMap default/web < deploy/web", "ConfigMap x/plain < plain")
-	placed := expanded(t, repo, Options{Options: render.Options{PathNamespaces: map[string]string{"./deploy/web/": "shop"}}}, "plain", "./deploy/web/")
+	placed := expanded(t, repo, Options{PathNamespaces: map[string]string{"./deploy/web/": "shop"}}, "plain", "./deploy/web/")
 	same(t, "objects of a path with a namespace", listing(placed), "Namespace shop < deploy/web", "ConfigMap shop/web < deploy/web", "ConfigMap x/plain < plain")
 	if r.Digest == "" || len(r.Units) != 2 {
 		t.Errorf("digest %q, units %v", r.Digest, plan(r))
@@ -329,7 +328,7 @@ func TestChartPathsWithTheSameName(t *testing.T) {
 	if len(r.Handovers) > 0 || !strings.Contains(strings.Join(manifests.Lines(r.Warnings), "\n"), "a/chart and b/chart get no Helm release") {
 		t.Errorf("%d releases, and the warnings %q", len(r.Handovers), r.Warnings)
 	}
-	apart := Options{Options: render.Options{PathNamespaces: map[string]string{"b/chart": "b"}}}
+	apart := Options{PathNamespaces: map[string]string{"b/chart": "b"}}
 	if r := expanded(t, repo, apart, "a/chart", "b/chart"); len(r.Handovers) != 2 {
 		t.Errorf("%d releases in two namespaces", len(r.Handovers))
 	}

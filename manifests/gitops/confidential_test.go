@@ -37,7 +37,7 @@ func TestConfidentialValues(t *testing.T) {
 		"apps/kustomization.yaml": "resources: [a.yaml]\n",
 	}
 	secret := BootstrapSecret{Kind: "Secret", Namespace: "flux-system", Name: "values", Data: map[string][]byte{"PASSWORD": []byte("pass-of-bootstrap")}}
-	r := expanded(t, repo, Options{Options: render.Options{Decrypt: opener{}}, BootstrapSecrets: []BootstrapSecret{secret}}, "s", "p", "g")
+	r := expanded(t, repo, Options{Decrypt: opener{}, BootstrapSecrets: []BootstrapSecret{secret}}, "s", "p", "g")
 	for _, text := range []string{"pass-of-bootstrap", "pass-of-object", "pass-of-file", "pass-in-git"} {
 		if !r.Confidential.Quoted("the message says " + text) {
 			t.Errorf("%s is not redacted", text)

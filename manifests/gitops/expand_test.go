@@ -110,8 +110,8 @@ func TestDefinitionsThatAreSkipped(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			repo := files{"s/k.yaml": c.text, "apps/a.yaml": cm("a")}
-			refused(t, repo, Options{Options: render.Options{Offline: true}}, "s", c.want, "the manifests do not install Flux")
-			r := expanded(t, repo.with(files{"s/flux.yaml": installFlux()}), Options{Options: render.Options{Offline: true}}, "s")
+			refused(t, repo, Options{Offline: true}, "s", c.want, "the manifests do not install Flux")
+			r := expanded(t, repo.with(files{"s/flux.yaml": installFlux()}), Options{Offline: true}, "s")
 			if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), c.want) || !r.Skipped[0].Unchecked() {
 				t.Errorf("skipped %+v", r.Skipped)
 			}

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // kustomize sets a namespace on every kind that it does not know. An API server removes it again.
@@ -25,10 +24,10 @@ func TestClusterScopedKindsLoseTheNamespaceFromKustomize(t *testing.T) {
 
 // Users who run kustomize build --enable-helm by hand pass the directory itself.
 func TestChartsOfAStatePathAreInflated(t *testing.T) {
-	o := Options{Options: render.Options{PathNamespaces: map[string]string{"overlay": "shop"}}}
+	o := Options{PathNamespaces: map[string]string{"overlay": "shop"}}
 	object(t, expanded(t, inflated(), o, "overlay"), "ConfigMap shop/p-rel-cm")
 	far := files{"s/kustomization.yaml": "resources: [a.yaml]\nhelmCharts: [{name: web, repo: https://charts.example.com, version: 1.0.0, releaseName: w}]\n", "s/a.yaml": cm("a")}
-	offline := Options{Mode: Partial, Options: render.Options{Offline: true}}
+	offline := Options{Mode: Partial, Offline: true}
 	r := expanded(t, far, offline, "s")
 	object(t, r, "ConfigMap x/a")
 	warned(t, r, "a chart of helmCharts is skipped: it needs chart web 1.0.0 of https://charts.example.com")
@@ -58,7 +57,7 @@ func TestFilesThatArgoCDPluginsDecrypt(t *testing.T) {
 		"own/operated.yaml":      "apiVersion: isindir.github.com/v1alpha3\nkind: SopsSecret\nmetadata: {name: own, namespace: x}\nsops: {mac: x}\n",
 	}
 	repo["s/argo.yaml"] = strings.Replace(repo["s/argo.yaml"], "source: {repoURL: "+fleet+", path: web, targetRevision: main}\n  ", "", 1)
-	r := expanded(t, repo, Options{Options: render.Options{Decrypt: withKey{}}}, "s", "own")
+	r := expanded(t, repo, Options{Decrypt: withKey{}}, "s", "own")
 	if got := object(t, r, "ConfigMap shop/web").Object["data"].(map[string]any); got["port"] != "8080" || got["host"] != "plain" {
 		t.Errorf("%v", got)
 	}
@@ -76,7 +75,7 @@ func TestFilesThatArgoCDPluginsDecrypt(t *testing.T) {
 // kustomization names them.
 func TestRemoteBasesAreOtherRepositories(t *testing.T) {
 	other := files{"deploy/kustomization.yaml": "resources: [x.yaml]\n", "deploy/x.yaml": cm("x")}.snapshot()
-	o := Options{sources: elsewhere{"https://github.com/org/repo v1": other}, Options: render.Options{AllowRemoteBases: true}}
+	o := Options{sources: elsewhere{"https://github.com/org/repo v1": other}, AllowRemoteBases: true}
 	remote := "resources:\n- github.com/org/repo/deploy?ref=v1\n"
 	object(t, expanded(t, files{"s/kustomization.yaml": remote}, o, "s"), "ConfigMap x/x")
 	object(t, expanded(t, files{"s/k.yaml": kustomization("apps", "apps"), "apps/kustomization.yaml": remote}, o, "s"), "ConfigMap x/x")
@@ -86,7 +85,7 @@ func TestRemoteBasesAreOtherRepositories(t *testing.T) {
 // the namespace.
 func TestTheNamespaceOfAPathIsCreated(t *testing.T) {
 	repo := files{"s/a.yaml": strings.Replace(cm("a"), "\n  namespace: x", "", 1), "ns/x.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop, labels: {a: b}}\n"}
-	o := Options{Options: render.Options{PathNamespaces: map[string]string{"./s": "shop"}}}
+	o := Options{PathNamespaces: map[string]string{"./s": "shop"}}
 	made := object(t, expanded(t, repo, o, "./s"), "Namespace shop")
 	if made.Rules == nil || made.Rules.Write != manifests.WriteCreate {
 		t.Errorf("a namespace that exists would be changed: %v", made.Rules)

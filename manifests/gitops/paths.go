@@ -126,7 +126,7 @@ func cleaned(p string) string { return path.Clean("./" + strings.TrimLeft(p, "/"
 // directoryRequest asks for the chart in a directory of the snapshot.
 func directoryRequest(snap *git.Snapshot, dir, release, namespace string) flux.ChartRequest {
 	return flux.ChartRequest{
-		Request: helm.Request{Unit: dir, ReleaseName: release, Namespace: namespace, IncludeCRDs: true},
-		Source:  flux.ChartSource{From: dir, Files: snap.FS, Path: dir},
+		Unit: dir, ReleaseName: release, Namespace: namespace, IncludeCRDs: true,
+		Source: flux.ChartSource{From: dir, Files: snap.FS, Path: dir},
 	}
 }

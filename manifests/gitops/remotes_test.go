@@ -248,8 +248,7 @@ func TestServersThatMisbehave(t *testing.T) {
 	later := func(t *testing.T, wants ...string) {
 		t.Helper()
 		_, err := Expand(context.Background(), state.snapshot(), []string{"s"}, o)
-		var unreachable *manifests.UnreachableError
-		if !errors.As(err, &unreachable) {
+		if _, ok := errors.AsType[*manifests.UnreachableError](err); !ok {
 			t.Fatalf("error %v is not one that may pass", err)
 		}
 		for _, want := range append(wants, "s/all.yaml:", "Kustomization flux-system/lib") {

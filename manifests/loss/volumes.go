@@ -44,11 +44,10 @@ func (j *judge) volumes() []Item {
 		l := &j.Live[i]
 		isClaim := l.ID.GroupKind().String() == "PersistentVolumeClaim"
 		if isClaim && l.Object != nil && !seen[l.ID] && nested.String(l.Object.Object, "status", "phase") == "Bound" {
-			out = append(out, j.data(volume{claim: l, Volume: Volume{
+			out = append(out, j.data(volume{claim: l,
 				Name:  nested.String(l.Object.Object, "spec", "volumeName"),
 				Class: nested.String(l.Object.Object, "spec", "storageClassName"),
-				Size:  nested.String(l.Object.Object, "status", "capacity", "storage"),
-			}}))
+				Size:  nested.String(l.Object.Object, "status", "capacity", "storage")}))
 		}
 	}
 	return out
@@ -58,12 +57,11 @@ func (j *judge) volumes() []Item {
 // used.
 func (j *judge) volumeOf(pv *verify.Live) (volume, bool) {
 	o := pv.Object
-	v := volume{pv: pv, Volume: Volume{
+	v := volume{pv: pv,
 		Name:    pv.ID.Name,
 		Class:   nested.String(o.Object, "spec", "storageClassName"),
 		Size:    nested.String(o.Object, "spec", "capacity", "storage"),
-		Reclaim: nested.String(o.Object, "spec", "persistentVolumeReclaimPolicy"),
-	}}
+		Reclaim: nested.String(o.Object, "spec", "persistentVolumeReclaimPolicy")}
 	v.Driver, v.Handle, v.caveat = j.storage(o)
 	name := nested.String(o.Object, "spec", "claimRef", "name")
 	if name == "" {

@@ -230,8 +230,7 @@ func TestUnitFaults(t *testing.T) {
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			_, err := order.Build(parse(t, in("app", meta("v1", "ConfigMap", "a"))), order.Options{Units: tt.units})
-			var faults manifests.Problems
-			if !errors.As(err, &faults) {
+			if _, ok := errors.AsType[manifests.Problems](err); !ok {
 				t.Fatalf("error %v", err)
 			}
 			if diff := cmp.Diff(tt.want, err.Error()); diff != "" {

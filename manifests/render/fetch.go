@@ -100,8 +100,7 @@ func cause(err error) error {
 	if refused, ok := errors.AsType[httpclient.Refusal](err); ok {
 		return refused
 	}
-	var request *url.Error
-	if errors.As(err, &request) {
+	if request, ok := errors.AsType[*url.Error](err); ok {
 		return request.Err
 	}
 	return errors.New("no answer")

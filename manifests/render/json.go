@@ -33,8 +33,7 @@ func splitJSON(file string, data []byte) ([]document, error) {
 		if errors.Is(err, io.EOF) {
 			return docs, nil
 		}
-		var fault *manifests.Problem
-		if errors.As(err, &fault) {
+		if fault, ok := errors.AsType[*manifests.Problem](err); ok {
 			return nil, fault
 		}
 		if err != nil {

@@ -70,8 +70,7 @@ func syntaxError(file string, d document, err error) error {
 			line++
 		}
 	}
-	var typeErr *yaml.TypeError
-	if errors.As(err, &typeErr) {
+	if typeErr, ok := errors.AsType[*yaml.TypeError](err); ok {
 		message = strings.Join(typeErr.Errors, "; ")
 	}
 	lines := bytes.Split(d.text, []byte("\n"))

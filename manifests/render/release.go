@@ -6,7 +6,6 @@ import (
 
 	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/api/types"
-	"sigs.k8s.io/kustomize/kyaml/resid"
 )
 
 // KustomizeRelease is a release of kustomize. The zero value is the built-in one, 5.8.1.
@@ -52,7 +51,7 @@ func (k *kustomization) claimLabels(n *yaml.Node) *yaml.Node {
 		return n
 	}
 	claims := types.FieldSpec{
-		Gvk:                resid.Gvk{Group: "apps", Kind: "StatefulSet"},
+		Group: "apps", Kind: "StatefulSet",
 		Path:               "spec/volumeClaimTemplates[]/metadata/labels",
 		CreateIfNotPresent: true,
 	}

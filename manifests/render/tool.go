@@ -111,7 +111,7 @@ func (r *renderer) generate(ctx context.Context, dir string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	k := types.Kustomization{TypeMeta: types.TypeMeta{APIVersion: types.KustomizationVersion, Kind: types.KustomizationKind}}
+	k := types.Kustomization{APIVersion: types.KustomizationVersion, Kind: types.KustomizationKind}
 	for _, name := range names {
 		k.Resources = append(k.Resources, "./"+strings.TrimPrefix(name, dir+"/"))
 	}
@@ -142,7 +142,7 @@ func relocated(files fs.FS, err error) error {
 // their rules.
 func Patched(ctx context.Context, unit string, objects []manifests.Object, c Changes, o Options) ([]manifests.Object, error) {
 	files := map[string][]byte{}
-	k := types.Kustomization{TypeMeta: types.TypeMeta{APIVersion: types.KustomizationVersion, Kind: types.KustomizationKind}}
+	k := types.Kustomization{APIVersion: types.KustomizationVersion, Kind: types.KustomizationKind}
 	known := map[string]manifests.Object{}
 	for i, object := range objects {
 		text, err := written(object)

@@ -8,7 +8,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/kustomize/api/types"
-	"sigs.k8s.io/kustomize/kyaml/resid"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
@@ -55,7 +54,7 @@ func testChanges(t *testing.T, flux *Flux, wantImage string) {
 		Flux:   flux,
 		Patches: []types.Patch{{
 			Patch:  `[{"op": "add", "path": "/spec/paused", "value": true}]`,
-			Target: &types.Selector{ResId: resid.ResId{Gvk: resid.Gvk{Kind: "Deployment"}}},
+			Target: &types.Selector{Kind: "Deployment"},
 		}},
 		Components: []string{"../part", "../missing"}, IgnoreMissingComponents: true,
 	})

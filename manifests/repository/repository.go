@@ -43,7 +43,7 @@ type Result struct {
 // A problem in a file is a part of the result. The error is for all else, such as a missing path or the end of ctx.
 func Render(ctx context.Context, files fs.FS, paths []string, o Options) (*Result, error) {
 	expanded, err := gitops.Expand(ctx, &git.Snapshot{FS: files, Origin: o.URL}, paths, gitops.Options{
-		Mode: gitops.Lint, KubeVersion: o.KubernetesVersion, Options: render.Options{Offline: o.Offline},
+		Mode: gitops.Lint, KubeVersion: o.KubernetesVersion, Offline: o.Offline,
 	})
 	if ctx.Err() != nil {
 		return nil, ctx.Err()

@@ -107,8 +107,7 @@ func (r *Resolver) read(ctx context.Context, key Pin, q GitRequest) (*git.Snapsh
 		if first == nil {
 			first = err
 		}
-		var gone *git.RefNotFoundError
-		if !errors.As(err, &gone) {
+		if _, ok := errors.AsType[*git.RefNotFoundError](err); !ok {
 			return nil, r.explain(ctx, at, err)
 		}
 	}

@@ -143,11 +143,10 @@ func (c *classifier) group(class Class, reason string, id manifests.ID) {
 }
 
 func metadataOf(u *unstructured.Unstructured) *metav1.PartialObjectMetadata {
-	return &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{
+	return &metav1.PartialObjectMetadata{
 		Namespace: u.GetNamespace(), Name: u.GetName(), UID: u.GetUID(), Labels: u.GetLabels(), Annotations: u.GetAnnotations(),
 		DeletionTimestamp: u.GetDeletionTimestamp(), Generation: u.GetGeneration(),
-		GenerateName: u.GetGenerateName(), OwnerReferences: u.GetOwnerReferences(), ManagedFields: u.GetManagedFields(),
-	}}
+		GenerateName: u.GetGenerateName(), OwnerReferences: u.GetOwnerReferences(), ManagedFields: u.GetManagedFields()}
 }
 
 // sortOut classifies the strays when all objects are known.

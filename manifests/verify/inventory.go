@@ -60,7 +60,7 @@ func (c *inventoryCheck) open(ctx context.Context, t *target) (err error) {
 	if now.Version, err = t.client.Version(ctx); err != nil {
 		return err
 	}
-	namespaces := cluster.Resource{GroupVersionResource: schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}, Kind: "Namespace"}
+	namespaces := cluster.Resource{Version: "v1", Resource: "namespaces", Kind: "Namespace"}
 	system, err := t.client.Get(ctx, namespaces, "", metav1.NamespaceSystem)
 	if err != nil {
 		return fmt.Errorf("read namespace kube-system: %w", err)

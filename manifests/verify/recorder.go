@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/health"
@@ -116,7 +115,7 @@ func (r *recorder) exempt(i int, rule, detail string) {
 func (r *recorder) allConfidential(ctx context.Context) *redact.Texts {
 	r.readSecrets.Do(func() {
 		texts := redact.Union(r.Confidential)
-		secrets := cluster.Resource{GroupVersionResource: schema.GroupVersionResource{Version: "v1", Resource: "secrets"}, Kind: "Secret"}
+		secrets := cluster.Resource{Version: "v1", Resource: "secrets", Kind: "Secret"}
 		_, err := r.client.List(ctx, secrets, func(u *unstructured.Unstructured) error {
 			if !strings.HasPrefix(u.GetName(), helmRecord) {
 				texts.AddSecret(u)

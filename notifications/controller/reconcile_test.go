@@ -68,7 +68,7 @@ func newWorld(t *testing.T) *world {
 	w.url = server.URL + "/canary"
 	scheme := runtime.NewScheme()
 	w.must(errors.Join(corev1.AddToScheme(scheme), v1beta1.AddToScheme(scheme)))
-	n := &v1beta1.Notifier{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	n := &v1beta1.Notifier{Namespace: key.Namespace, Name: key.Name}
 	n.Spec = v1beta1.NotifierSpec{Type: v1beta1.ReceiverWebhook, SecretRef: v1beta1.LocalSecretReference{Name: "hook"}}
 	w.c = fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(n).WithObjects(n, w.secret()).WithInterceptorFuncs(interceptor.Funcs{
 		SubResourceUpdate: func(ctx context.Context, c client.Client, sub string, o client.Object, opts ...client.SubResourceUpdateOption) error {
@@ -83,7 +83,7 @@ func newWorld(t *testing.T) *world {
 }
 
 func (w *world) secret() *corev1.Secret {
-	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "hook"}, Data: map[string][]byte{"url": []byte(w.url), "key": []byte("canary")}}
+	return &corev1.Secret{Namespace: key.Namespace, Name: "hook", Data: map[string][]byte{"url": []byte(w.url), "key": []byte("canary")}}
 }
 
 func (w *world) must(err error) {
@@ -96,7 +96,7 @@ func (w *world) must(err error) {
 func (w *world) failRuns(count int) {
 	for i := range count {
 		name := fmt.Sprint("run-", i)
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: name, UID: types.UID(name)}}
+		run := &v1beta1.RecoveryRun{Namespace: key.Namespace, Name: name, UID: types.UID(name)}
 		run.Status.FinishedAt, run.Status.Failure = recovery.Micro(w.clock.Now()), &v1beta1.Failure{Reason: "TimedOut", Message: "the details"}
 		w.must(w.c.Create(w.t.Context(), run))
 	}
@@ -146,7 +146,7 @@ func (w *world) ready(want string) {
 
 func (w *world) annotate(value string) error {
 	patch := fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, keys.AnnotationTest, value)
-	n := &v1beta1.Notifier{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	n := &v1beta1.Notifier{Namespace: key.Namespace, Name: key.Name}
 	return w.c.Patch(w.t.Context(), n, client.RawPatch(types.MergePatchType, []byte(patch)))
 }
 
@@ -165,7 +165,7 @@ func TestRestartsRepeatNothing(t *testing.T) {
 
 func TestEventsOfAFinishedRunHaveTheirDetails(t *testing.T) {
 	w := newWorld(t)
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "morning", UID: "morning"}}
+	run := &v1beta1.RecoveryRun{Namespace: key.Namespace, Name: "morning", UID: "morning"}
 	run.Status.FinishedAt, run.Status.Pinned = recovery.Micro(w.clock.Now()), &v1beta1.PinnedInputs{}
 	recovery.SetCondition(run, w.clock.Now(), v1beta1.ConditionFromPoint, metav1.ConditionTrue, v1beta1.ReasonFellBack, "a bad commit")
 	recovery.SetCondition(run, w.clock.Now(), v1beta1.ConditionRunsAsBefore, metav1.ConditionFalse, v1beta1.ReasonNotMatching, "no pods")
@@ -318,7 +318,7 @@ func TestSecretIsCreatedLater(t *testing.T) {
 // that past events are not repeated.
 func TestChangedNotifierGetsOpenEvents(t *testing.T) {
 	w := newWorld(t)
-	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "watch"}}
+	policy := &v1beta1.FailoverPolicy{Namespace: key.Namespace, Name: "watch"}
 	policy.Status.Outages = []v1beta1.Outage{{Since: *recovery.Micro(w.clock.Now())}}
 	w.must(w.c.Create(t.Context(), policy))
 	w.failRuns(1)
@@ -337,7 +337,7 @@ func TestChangedNotifierGetsOpenEvents(t *testing.T) {
 
 func TestLateRebuildOpensAndCloses(t *testing.T) {
 	w := newWorld(t)
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "slow"}}
+	run := &v1beta1.RecoveryRun{Namespace: key.Namespace, Name: "slow"}
 	run.Spec.Operation, run.Spec.Schedule = v1beta1.OperationRebuild, &v1beta1.ScheduledTime{ReadyBy: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))}
 	w.must(w.c.Create(t.Context(), run))
 	w.after(0, 0, time.Hour)

@@ -59,7 +59,7 @@ func may(t *testing.T, limited kubernetes.Interface, role capi.Role) {
 	try("read /readyz", true, limited.Discovery().RESTClient().Get().AbsPath("/readyz").Do(ctx).Error())
 	_, err = limited.CoreV1().Secrets("kube-system").List(ctx, metav1.ListOptions{})
 	try("list Secrets", role != capi.RoleDestroyer, err)
-	_, err = limited.CoreV1().ConfigMaps("default").Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{GenerateName: "a-"}}, metav1.CreateOptions{})
+	_, err = limited.CoreV1().ConfigMaps("default").Create(ctx, &corev1.ConfigMap{GenerateName: "a-"}, metav1.CreateOptions{})
 	try("create a ConfigMap", role == capi.RoleApplier, err)
 	try("delete a Service", role != capi.RoleVerifier, limited.CoreV1().Services("default").Delete(ctx, "none", metav1.DeleteOptions{}))
 	try("delete a Namespace", role == capi.RoleApplier, limited.CoreV1().Namespaces().Delete(ctx, "none", metav1.DeleteOptions{}))
@@ -73,7 +73,7 @@ func issuingServer(t *testing.T, give func(http.ResponseWriter) string, asked fu
 	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
-		var answer any = &corev1.Namespace{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"}}
+		var answer any = &corev1.Namespace{APIVersion: "v1", Kind: "Namespace"}
 		switch {
 		case strings.HasSuffix(r.URL.Path, "/token"):
 			token := give(w)
@@ -81,14 +81,14 @@ func issuingServer(t *testing.T, give func(http.ResponseWriter) string, asked fu
 				return
 			}
 			answer = &authenticationv1.TokenRequest{
-				TypeMeta: metav1.TypeMeta{APIVersion: "authentication.k8s.io/v1", Kind: "TokenRequest"},
-				Spec:     authenticationv1.TokenRequestSpec{ExpirationSeconds: ptr.To[int64](3600)},
-				Status:   authenticationv1.TokenRequestStatus{Token: token},
+				APIVersion: "authentication.k8s.io/v1", Kind: "TokenRequest",
+				Spec:   authenticationv1.TokenRequestSpec{ExpirationSeconds: ptr.To[int64](3600)},
+				Status: authenticationv1.TokenRequestStatus{Token: token},
 			}
 		case strings.Contains(r.URL.Path, "/serviceaccounts/"):
 			answer = &corev1.ServiceAccount{
-				TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ServiceAccount"},
-				ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{"refloat.dev/rights": capi.RightsDigest(capi.RoleVerifier)}},
+				APIVersion: "v1", Kind: "ServiceAccount",
+				Annotations: map[string]string{"refloat.dev/rights": capi.RightsDigest(capi.RoleVerifier)},
 			}
 		default:
 			asked(r.Header.Get("Authorization"))
@@ -96,7 +96,7 @@ func issuingServer(t *testing.T, give func(http.ResponseWriter) string, asked fu
 		_ = json.NewEncoder(w).Encode(answer) // a client that disconnected reports its own error
 	}))
 	t.Cleanup(server.Close)
-	return &rest.Config{Host: server.URL, BearerToken: "canary-admin", TLSClientConfig: rest.TLSClientConfig{Insecure: true}}
+	return &rest.Config{Host: server.URL, BearerToken: "canary-admin", Insecure: true}
 }
 
 // TestLentTokensAreRenewed checks that a token is renewed when a fifth of its hour is left, and

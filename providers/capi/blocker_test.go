@@ -84,7 +84,7 @@ func TestBlocker(t *testing.T) {
 			}
 			must(w.Delete(t.Context(), inc, stamp, nil))
 			for _, plural := range []string{"machinedeployments", "machinesets", "machines"} {
-				must(w.Store.Create(t.Context(), &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: plural + "." + core.Group}}))
+				must(w.Store.Create(t.Context(), &apiextensionsv1.CustomResourceDefinition{Name: plural + "." + core.Group}))
 			}
 			for _, one := range test.held {
 				o := one.object(inc.UID)

@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -36,7 +35,7 @@ func TestClear(t *testing.T) {
 	if _, err := w.Create(t.Context(), m, stamp); !errors.Is(err, stop) {
 		t.Fatal(err)
 	}
-	foreignSecret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "theirs", Labels: map[string]string{clusterv1.ClusterNameLabel: "dev"}}}
+	foreignSecret := &corev1.Secret{Namespace: "fleet", Name: "theirs", Labels: map[string]string{clusterv1.ClusterNameLabel: "dev"}}
 	if err := w.Store.Create(t.Context(), foreignSecret); err != nil {
 		t.Fatal(err)
 	}

@@ -193,7 +193,7 @@ func TestDelete(t *testing.T) {
 		}},
 		"replaced meanwhile": {stamp: stamp, first: "changed before Refloat could delete it", want: "is not the expected one", between: func(t *testing.T, w *world) {
 			edit(t, w, func(c *clusterv1.Cluster) { c.Finalizers = nil })
-			cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+			cluster := &clusterv1.Cluster{Namespace: "fleet", Name: "dev"}
 			if err := w.Store.Delete(t.Context(), cluster); err != nil {
 				t.Fatal(err)
 			}
@@ -203,7 +203,7 @@ func TestDelete(t *testing.T) {
 		}},
 		"gone meanwhile": {stamp: stamp, want: "does not exist", between: func(t *testing.T, w *world) {
 			edit(t, w, func(c *clusterv1.Cluster) { c.Finalizers = nil })
-			if err := w.Store.Delete(t.Context(), &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}); err != nil {
+			if err := w.Store.Delete(t.Context(), &clusterv1.Cluster{Namespace: "fleet", Name: "dev"}); err != nil {
 				t.Fatal(err)
 			}
 		}},
@@ -291,7 +291,7 @@ func TestStuckDeletionNamesTheDeepestBlocker(t *testing.T) {
 
 func TestAvailable(t *testing.T) {
 	good := func() capi.Observation {
-		return capi.Observation{Exists: true, Incarnation: capi.Incarnation{Namespace: "fleet", Name: "dev", UID: "u"}, Generation: 2, Kubeconfig: true,
+		return capi.Observation{Exists: true, Namespace: "fleet", Name: "dev", UID: "u", Generation: 2, Kubeconfig: true,
 			Conditions: []metav1.Condition{{Type: "Available", Status: metav1.ConditionTrue, ObservedGeneration: 2}}}
 	}
 	for name, test := range map[string]struct {
@@ -327,7 +327,7 @@ func TestAvailable(t *testing.T) {
 }
 
 func TestActive(t *testing.T) {
-	good := capi.Observation{Exists: true, Incarnation: capi.Incarnation{Namespace: "fleet", Name: "dev", UID: "u"}, Generation: 2, Kubeconfig: true, Initialized: true,
+	good := capi.Observation{Exists: true, Namespace: "fleet", Name: "dev", UID: "u", Generation: 2, Kubeconfig: true, Initialized: true,
 		Conditions: []metav1.Condition{{Type: "Available", Status: metav1.ConditionFalse, Reason: "NotAvailable", Message: "no workers"}}}
 	for name, test := range map[string]struct {
 		change func(*capi.Observation)
@@ -377,7 +377,7 @@ func TestAvailableBesidesOurGate(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, interceptor.Funcs{})
 			inc := w.made(t)
-			class := &clusterv1.ClusterClass{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "small"}, Spec: clusterv1.ClusterClassSpec{AvailabilityGates: test.class}}
+			class := &clusterv1.ClusterClass{Namespace: "fleet", Name: "small", Spec: clusterv1.ClusterClassSpec{AvailabilityGates: test.class}}
 			if err := w.Store.Create(t.Context(), class); err != nil {
 				t.Fatal(err)
 			}
@@ -423,7 +423,7 @@ func TestObjectsWithOtherOwnersStay(t *testing.T) {
 	if err := w.Delete(t.Context(), inc, stamp, nil); err != nil {
 		t.Fatal(err)
 	}
-	owner := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "shared"}}
+	owner := &corev1.ConfigMap{Namespace: "fleet", Name: "shared"}
 	secret := &corev1.Secret{}
 	if err := errors.Join(w.Store.Create(t.Context(), owner), w.Store.Get(t.Context(), types.NamespacedName{Namespace: "fleet", Name: "dev-cloud"}, secret)); err != nil {
 		t.Fatal(err)

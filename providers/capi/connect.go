@@ -135,10 +135,8 @@ func ParseKubeconfig(raw []byte) (*rest.Config, error) {
 	}
 	return &rest.Config{
 		Host: cluster.Server, BearerToken: user.Token, Username: user.Username, Password: user.Password,
-		TLSClientConfig: rest.TLSClientConfig{
-			ServerName: cluster.TLSServerName, CAData: cluster.CertificateAuthorityData,
-			CertData: user.ClientCertificateData, KeyData: user.ClientKeyData,
-		},
+		ServerName: cluster.TLSServerName, CAData: cluster.CertificateAuthorityData,
+		CertData: user.ClientCertificateData, KeyData: user.ClientKeyData,
 		QPS: -1, UserAgent: "refloat", WrapTransport: limitAnswers(),
 	}, nil
 }

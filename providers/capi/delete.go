@@ -233,7 +233,7 @@ func (c *Clusters) discard(ctx context.Context, inc Incarnation, kept types.UID,
 		if item.stamp.Run == stamp.Run && item.stamp.Epoch > stamp.Epoch {
 			return &DeposedError{Object: item.Kind + " " + inc.Namespace + "/" + item.Name, Mine: stamp.Epoch, Found: item.stamp.Epoch}
 		}
-		about := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: inc.Namespace, Name: item.Name}}
+		about := &metav1.PartialObjectMetadata{Namespace: inc.Namespace, Name: item.Name}
 		about.SetGroupVersionKind(item.gvk)
 		err := c.Destroyer.Delete(ctx, about, client.Preconditions{UID: &item.UID, ResourceVersion: &item.version})
 		if err != nil && !apierrors.IsNotFound(err) {

@@ -189,10 +189,9 @@ func (g *GitOps) handOver(ctx context.Context, cluster *metav1.PartialObjectMeta
 		maps.DeleteFunc(all, func(key, _ string) bool { return !strings.HasPrefix(key, keys.Prefix) })
 		return all
 	}
-	marks := &metav1.PartialObjectMetadata{TypeMeta: cluster.TypeMeta, ObjectMeta: metav1.ObjectMeta{
+	marks := &metav1.PartialObjectMetadata{TypeMeta: cluster.TypeMeta,
 		Namespace: cluster.Namespace, Name: cluster.Name, UID: cluster.UID, ResourceVersion: cluster.ResourceVersion,
-		Labels: ours(cluster.Labels), Annotations: ours(cluster.Annotations),
-	}}
+		Labels: ours(cluster.Labels), Annotations: ours(cluster.Annotations)}
 	owner.Ref().Mark(marks)
 	data, err := json.Marshal(marks)
 	if err == nil {

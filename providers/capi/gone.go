@@ -38,7 +38,7 @@ func (w *Workloads) APIServer(ctx context.Context, inc Incarnation) (*APIServer,
 func (s *APIServer) Answers(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, goneTimeout)
 	defer cancel()
-	transport, errConfig := rest.TransportFor(&rest.Config{TLSClientConfig: rest.TLSClientConfig{ServerName: s.Name, CAData: s.CA}})
+	transport, errConfig := rest.TransportFor(&rest.Config{ServerName: s.Name, CAData: s.CA})
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, s.URL+"/version", nil)
 	if err != nil || errConfig != nil {
 		return false

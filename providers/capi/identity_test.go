@@ -16,7 +16,7 @@ import (
 func TestStandsFor(t *testing.T) {
 	part := map[string][]byte{"tls.crt": []byte("c"), "tls.key": []byte("k")}
 	held := func(change func(*corev1.Secret)) *corev1.Secret {
-		s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{keys.AnnotationRun: "run", keys.AnnotationEpoch: "1"}}, Data: part}
+		s := &corev1.Secret{Annotations: map[string]string{keys.AnnotationRun: "run", keys.AnnotationEpoch: "1"}, Data: part}
 		change(s)
 		return s
 	}

@@ -9,7 +9,6 @@ import (
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -41,7 +40,7 @@ func classy(t *testing.T, name string, withClass bool) *template.Manifests {
 }
 
 func using(namespace, name string, class clusterv1.ClusterClassRef) *clusterv1.Cluster {
-	return &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+	return &clusterv1.Cluster{Namespace: namespace, Name: name,
 		Spec: clusterv1.ClusterSpec{Topology: clusterv1.Topology{ClassRef: class, Version: "v1.36.3"}}}
 }
 
@@ -89,7 +88,7 @@ func TestSharedClass(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			must(w.Store.Create(t.Context(), &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "clusterclasses." + clusterv1.GroupVersion.Group}}))
+			must(w.Store.Create(t.Context(), &apiextensionsv1.CustomResourceDefinition{Name: "clusterclasses." + clusterv1.GroupVersion.Group}))
 			inc, err := w.Create(t.Context(), classy(t, "dev", true), stamp)
 			must(err)
 			if test.other != nil {

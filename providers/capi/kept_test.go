@@ -52,7 +52,7 @@ func TestIdentityOfControlPlanes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, interceptor.Funcs{})
 			for purpose, as := range test.has {
-				s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-" + purpose}, Data: map[string][]byte{"tls.crt": []byte("c"), "tls.key": []byte("k")}}
+				s := &corev1.Secret{Namespace: "fleet", Name: "dev-" + purpose, Data: map[string][]byte{"tls.crt": []byte("c"), "tls.key": []byte("k")}}
 				as(s)
 				if err := w.Store.Create(t.Context(), s); err != nil {
 					t.Fatal(err)

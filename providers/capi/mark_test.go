@@ -26,7 +26,7 @@ import (
 func copied(t *testing.T, w *world, name string, change func(*clusterv1.Cluster)) capi.Incarnation {
 	t.Helper()
 	original := amend(t, w, nil)
-	c := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, Annotations: original.Annotations, Labels: original.Labels}}
+	c := &clusterv1.Cluster{Namespace: "fleet", Name: name, Annotations: original.Annotations, Labels: original.Labels}
 	if err := w.Store.Create(t.Context(), c); err != nil {
 		t.Fatal(err)
 	}

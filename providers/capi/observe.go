@@ -76,23 +76,23 @@ func (c *Clusters) Observe(ctx context.Context, namespace, name string) (Observa
 	cluster := &clusterv1.Cluster{}
 	err := c.Reader.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, cluster)
 	if apierrors.IsNotFound(err) {
-		return Observation{Incarnation: Incarnation{Namespace: namespace, Name: name}}, nil
+		return Observation{Namespace: namespace, Name: name}, nil
 	}
 	if err != nil {
 		return Observation{}, fmt.Errorf("read Cluster %s/%s: %w", namespace, name, err)
 	}
 	stamp, _ := stampOf(cluster.Annotations)
 	obs := Observation{
-		Exists:      true,
-		Incarnation: Incarnation{Namespace: namespace, Name: name, UID: cluster.UID},
-		CreatedAt:   cluster.CreationTimestamp.Time,
-		Generation:  cluster.Generation,
-		Stamp:       stamp,
-		Plan:        cluster.Annotations[keys.AnnotationPlan],
-		Built:       hasKey(cluster.Annotations, keys.AnnotationObjects),
-		Adopted:     adopted(cluster),
-		Owner:       owners.Of(cluster),
-		Active:      cluster.Annotations[keys.AnnotationActive] == "true",
+		Exists:    true,
+		Namespace: namespace, Name: name, UID: cluster.UID,
+		CreatedAt:  cluster.CreationTimestamp.Time,
+		Generation: cluster.Generation,
+		Stamp:      stamp,
+		Plan:       cluster.Annotations[keys.AnnotationPlan],
+		Built:      hasKey(cluster.Annotations, keys.AnnotationObjects),
+		Adopted:    adopted(cluster),
+		Owner:      owners.Of(cluster),
+		Active:     cluster.Annotations[keys.AnnotationActive] == "true",
 		Paused: ptr.Deref(cluster.Spec.Paused, false) && (!unstarted(cluster) || cluster.DeletionTimestamp != nil) ||
 			hasKey(cluster.Annotations, clusterv1.PausedAnnotation),
 		Conditions: cluster.Status.Conditions,

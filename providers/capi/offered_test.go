@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -42,7 +41,7 @@ func TestOffered(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			store := fake.New(t, fake.Options{Clock: clock.RealClock{}})
-			class := &clusterv1.ClusterClass{ObjectMeta: metav1.ObjectMeta{Namespace: test.in, Name: "small"}, Spec: clusterv1.ClusterClassSpec{KubernetesVersions: test.versions}}
+			class := &clusterv1.ClusterClass{Namespace: test.in, Name: "small", Spec: clusterv1.ClusterClassSpec{KubernetesVersions: test.versions}}
 			if err := store.Store.Create(t.Context(), class); err != nil {
 				t.Fatal(err)
 			}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -138,7 +137,7 @@ func TestProve(t *testing.T) {
 				}
 			}
 			for _, resource := range []string{"machines.cluster.x-k8s.io", "clusterresourcesets.addons.cluster.x-k8s.io", "ippools.ipam.metal3.io"} {
-				must(w.Store.Create(t.Context(), &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: resource}}))
+				must(w.Store.Create(t.Context(), &apiextensionsv1.CustomResourceDefinition{Name: resource}))
 			}
 			inc := w.made(t)
 			clock, _ := w.Management.Clock.(*clocktesting.FakePassiveClock)

@@ -77,7 +77,7 @@ func (s *scripted) Watch(ctx context.Context, _ client.ObjectList, options ...cl
 }
 
 func numbered(i, version int) *metav1.PartialObjectMetadata {
-	return &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprintf("%04d", i), ResourceVersion: strconv.Itoa(version)}}
+	return &metav1.PartialObjectMetadata{Name: fmt.Sprintf("%04d", i), ResourceVersion: strconv.Itoa(version)}
 }
 
 // pass waits on the clock of synctest.

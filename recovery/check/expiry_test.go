@@ -9,7 +9,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -33,7 +32,7 @@ func TestExpiring(t *testing.T) {
 		return fmt.Sprintf("{name: %s, cluster: {server: 'https://a', certificate-authority-data: %s}}", name, base64.StdEncoding.EncodeToString([]byte(ca(year))))
 	}
 	secret := func(name, key, value string) *corev1.Secret {
-		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}, Data: map[string][]byte{key: []byte(value)}}
+		return &corev1.Secret{Namespace: "fleet", Name: name, Data: map[string][]byte{key: []byte(value)}}
 	}
 	const signer = `a valid-before="%s" ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI%s` + "\n"
 	rotated := secret("rotated", "ca.crt", ca(2021))
@@ -44,7 +43,7 @@ func TestExpiring(t *testing.T) {
 		secret("far", "value", "apiVersion: v1\nkind: Config\ncurrent-context: a\ncontexts: [{name: a, context: {cluster: used}}]\nclusters: ["+cluster("used", 2032)+", "+cluster("unused", 2020)+"]"),
 		secret("signers", "allowed", fmt.Sprintf(signer+signer, "20200301", strings.Repeat("A", 43), "20340301", strings.Repeat("B", 43))),
 	).Build()
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet"}
 	plan.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"}
 	plan.Spec.DependencyMirrors = []v1beta1.Mirror{{SecretRef: &v1beta1.LocalSecretReference{Name: "missing"}}}
 	plan.Spec.Source.Verify = &v1beta1.GitVerification{SecretRef: v1beta1.LocalSecretReference{Name: "signers"}}
@@ -82,7 +81,7 @@ func TestExpiring(t *testing.T) {
 
 func TestSentenceShowsDatesOfSecrets(t *testing.T) {
 	for rule, shown := range map[string]bool{"certificate-expiry": true, "invalid-manifest": false} {
-		if got := sentence(lint.Finding{Problem: manifests.Problem{Rule: rule, Object: manifests.ID{Kind: "Secret", Name: "a"}, Message: "message"}}); strings.Contains(got, "message") != shown {
+		if got := sentence(lint.Finding{Rule: rule, Object: manifests.ID{Kind: "Secret", Name: "a"}, Message: "message"}); strings.Contains(got, "message") != shown {
 			t.Errorf("%s: %s", rule, got)
 		}
 	}

@@ -125,9 +125,9 @@ func TestFindings(t *testing.T) {
 	}
 	a, deadA := git.Probed{URL: "https://a", Tip: "11"}, git.Probed{URL: "https://a", Err: errors.New("no route to a")}
 	linted := func(errs, warnings int) []Finding {
-		report := &lint.Report{Findings: slices.Repeat([]lint.Finding{{Problem: manifests.Problem{Severity: lint.Warning}}}, warnings)}
+		report := &lint.Report{Findings: slices.Repeat([]lint.Finding{{Severity: lint.Warning}}, warnings)}
 		for i := range errs {
-			report.Findings = append(report.Findings, lint.Finding{Problem: manifests.Problem{Severity: lint.Error, Message: fmt.Sprint("error ", i+1)}})
+			report.Findings = append(report.Findings, lint.Finding{Severity: lint.Error, Message: fmt.Sprint("error ", i+1)})
 		}
 		return lintFindings(report)
 	}

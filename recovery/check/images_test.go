@@ -17,7 +17,7 @@ import (
 func TestWhichImagesBlock(t *testing.T) {
 	some := func(n int, status images.Status, uses ...images.Use) (all []images.Image) {
 		for i := range n {
-			all = append(all, images.Image{Name: fmt.Sprint("web:", i), Result: images.Result{Status: status}, UsedBy: uses})
+			all = append(all, images.Image{Name: fmt.Sprint("web:", i), Status: status, UsedBy: uses})
 		}
 		return all
 	}

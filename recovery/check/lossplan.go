@@ -15,7 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
@@ -39,7 +38,7 @@ func PreviewLoss(ctx context.Context, a *access.Access, e engine.Engine, plan *v
 }
 
 func withoutStore(a *access.Access, e engine.Engine) *Checker {
-	return &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}}
+	return &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Access: a, Engine: e}}
 }
 
 // Living reads the living cluster of a drill's plan. It changes nothing, and reads the commit or the recovery

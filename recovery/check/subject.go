@@ -157,7 +157,7 @@ func (r *Result) MustBeReported() bool {
 
 // subject returns the subject for a run.
 func (c *Checker) subject(run *v1beta1.RecoveryRun) *Subject {
-	return &Subject{Checker: c, run: run, Result: Result{Located: run}}
+	return &Subject{Checker: c, run: run, Located: run}
 }
 
 // scope returns the plans that are checked, with what the run has pinned so far.

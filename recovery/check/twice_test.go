@@ -18,7 +18,7 @@ func TestJobsRunAgain(t *testing.T) {
 		return manifests.Object{Unstructured: u, Rules: rules}
 	}
 	state := []manifests.Object{job("import", nil), job("migrate", &manifests.Rules{Hook: &manifests.Hook{}})}
-	s := &Subject{Result: Result{Manifests: &rendering.Result{Rendered: &engine.Rendered{State: state}}}}
+	s := &Subject{Manifests: &rendering.Result{Rendered: &engine.Rendered{State: state}}}
 	if found := jobsRunAgain(t.Context(), s); len(found) != 1 || found[0].Severity != Warning || !strings.HasSuffix(found[0].Message, ": Job.batch import") {
 		t.Errorf("found %v", found)
 	}

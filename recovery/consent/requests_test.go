@@ -15,7 +15,7 @@ import (
 )
 
 func aRequest(name string, uid types.UID, operation v1beta1.Operation) *v1beta1.RecoveryRun {
-	return &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: name, UID: uid}, Spec: v1beta1.RecoveryRunSpec{Operation: operation}}
+	return &v1beta1.RecoveryRun{Name: name, UID: uid, Spec: v1beta1.RecoveryRunSpec{Operation: operation}}
 }
 
 // TestDuplicateRun checks that every way in which an earlier run can come back is refused, and

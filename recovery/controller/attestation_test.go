@@ -29,8 +29,8 @@ func certifying(t *testing.T, w *world) *attestation.VerifyingKey {
 	public, err := x509.MarshalPKIXPublicKey(key.Public())
 	w.must(err)
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "signing"},
-		Data:       map[string][]byte{access.SigningKeyField: pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private})},
+		Namespace: namespace, Name: "signing",
+		Data: map[string][]byte{access.SigningKeyField: pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private})},
 	}))
 	w.plan(func(p *v1beta1.RecoveryPlan) {
 		p.Spec.Verify = v1beta1.VerifyPolicy{
@@ -130,7 +130,7 @@ func TestLostSigningKeyCostsOnlyTheAttestation(t *testing.T) {
 	w.existing(earlier)
 	w.requestRun("run", v1beta1.OperationRebuild)
 	w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
-	w.must(w.store.Store.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "signing"}}))
+	w.must(w.store.Store.Delete(t.Context(), &corev1.Secret{Namespace: namespace, Name: "signing"}))
 	run := w.finish("run")
 	r := w.report(run)
 	noted := strings.Contains(strings.Join(r.Notes, "\n"), "the report is not signed: Secret fleet/signing")

@@ -33,7 +33,7 @@ func waitFor(d time.Duration) func(*v1beta1.TeardownBudgetSpec) {
 
 func (w *world) budget(changes ...func(*v1beta1.TeardownBudgetSpec)) {
 	w.t.Helper()
-	b := &v1beta1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nightly"}}
+	b := &v1beta1.TeardownBudget{Namespace: namespace, Name: "nightly"}
 	b.Spec.PlanSelector.MatchLabels = map[string]string{"tier": "dev"}
 	for _, change := range changes {
 		change(&b.Spec)
@@ -53,7 +53,7 @@ func labeled(p *v1beta1.RecoveryPlan) { p.Labels = map[string]string{"tier": "de
 // sibling adds another plan of the group. Its cluster works if up is true.
 func (w *world) sibling(name string, up bool) {
 	w.t.Helper()
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	plan := &v1beta1.RecoveryPlan{Namespace: namespace, Name: name}
 	labeled(plan)
 	plan.Spec = v1beta1.RecoveryPlanSpec{
 		Source: v1beta1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1beta1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1beta1.StatePath{{Path: "state"}},
@@ -79,8 +79,8 @@ func (w *world) verified(name string) {
 func (w *world) requestFor(plan, name string, operation v1beta1.Operation) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: operation},
+		Namespace: namespace, Name: name,
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: operation},
 	}))
 }
 
@@ -236,7 +236,7 @@ func TestBudgetOfAPlanThatIsGone(t *testing.T) {
 	w.budget(perHour(9))
 	w.requestBy("ada", "run", v1beta1.OperationTeardown)
 	run := w.until("run", "the approval", inPhase(v1beta1.PhaseApproval))
-	w.must(w.store.Store.Delete(t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}}))
+	w.must(w.store.Store.Delete(t.Context(), &v1beta1.RecoveryPlan{Namespace: namespace, Name: "plan"}))
 	w.approve("grace", run, nil)
 	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "BudgetInvalid" || len(w.deletes) != 0 {
 		t.Errorf("%+v, deleted %v", f, w.deletes)

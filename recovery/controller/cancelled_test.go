@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -62,7 +61,7 @@ func TestLateSwitchChangesNothingNewer(t *testing.T) {
 	w.plan(byDirectory)
 	w.other()
 	w.existing(earlier)
-	record := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "record"}, Data: map[string]string{"to": "dev"}}
+	record := &corev1.ConfigMap{Namespace: namespace, Name: "record", Data: map[string]string{"to": "dev"}}
 	w.must(w.store.Store.Create(t.Context(), record))
 	overtaken := false
 	w.beforeApply = func() {
@@ -99,7 +98,7 @@ func TestSwitchMeetsAConflict(t *testing.T) {
 	w.plan(byDirectory)
 	w.other()
 	w.existing(earlier)
-	record := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "record"}, Data: map[string]string{"to": "dev"}}
+	record := &corev1.ConfigMap{Namespace: namespace, Name: "record", Data: map[string]string{"to": "dev"}}
 	w.must(w.store.Store.Create(t.Context(), record))
 	w.beforeApply = func() {
 		if w.applies == 1 {

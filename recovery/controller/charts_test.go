@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -28,7 +27,7 @@ func TestChartsArePinned(t *testing.T) {
 	w.engine.origin.SignedBy = []string{"signed by ada"}
 	other := source.Pin{URL: "https://git.example.com/lib.git", Requested: "branch main", Revision: strings.Repeat("b", 40)}
 	w.engine.pinned = []source.Pin{aChart("1.0.0"), other, {URL: "oci://quay.io/app", Requested: "tag latest", Revision: aChart("1").Digest, Digest: aChart("1").Digest}}
-	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "mirror"}, Data: map[string][]byte{"password": []byte("canary-mirror")}}))
+	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{Namespace: namespace, Name: "mirror", Data: map[string][]byte{"password": []byte("canary-mirror")}}))
 	w.plan(func(p *v1beta1.RecoveryPlan) {
 		p.Spec.DependencyMirrors = []v1beta1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com/quay", SecretRef: &v1beta1.LocalSecretReference{Name: "mirror"}}}
 	})

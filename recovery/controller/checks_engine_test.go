@@ -83,9 +83,9 @@ func TestEvaluationWithTheRealEngine(t *testing.T) {
 		p.Spec.Check.Every = &metav1.Duration{}
 	})
 	withoutSecret("age")(w)
-	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git"}, Data: map[string][]byte{"ca.crt": server.CA()}}))
+	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{Namespace: namespace, Name: "git", Data: map[string][]byte{"ca.crt": server.CA()}}))
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}, Data: map[string][]byte{"id.agekey": []byte(identity.String())},
+		Namespace: namespace, Name: "age", Data: map[string][]byte{"id.agekey": []byte(identity.String())},
 	}))
 	cluster := "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: dev}\nspec: {}\n"
 	for i, test := range []struct {

@@ -259,7 +259,7 @@ func TestIsolationSurvivesKillAtEveryWrite(t *testing.T) {
 
 // toStandby creates a second plan with the same repository, and returns the request for a failover to it.
 func (w *storing) toStandby() func(*v1beta1.RecoveryRunSpec) {
-	standby := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "standby", UID: "standby"}, Spec: w.planNow().Spec}
+	standby := &v1beta1.RecoveryPlan{Namespace: namespace, Name: "standby", UID: "standby", Spec: w.planNow().Spec}
 	standby.Spec.Cluster.Name, standby.Spec.Cluster.NameInGit = "standby", "dev"
 	w.must(w.store.Store.Create(w.t.Context(), standby))
 	return func(s *v1beta1.RecoveryRunSpec) {

@@ -44,7 +44,7 @@ func TestApprovalsWithoutPolicies(t *testing.T) {
 	w := newWorld(t)
 	w.plan(needsApproval)
 	inc := w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	binding := &admissionv1.ValidatingAdmissionPolicyBinding{ObjectMeta: metav1.ObjectMeta{Name: "refloat-approver"}}
+	binding := &admissionv1.ValidatingAdmissionPolicyBinding{Name: "refloat-approver"}
 	w.must(w.store.Store.Get(t.Context(), client.ObjectKeyFromObject(binding), binding))
 	w.must(w.store.Store.Delete(t.Context(), binding))
 	w.requestBy("ada", "run", v1beta1.OperationTeardown)

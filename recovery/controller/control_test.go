@@ -17,15 +17,15 @@ import (
 func (w *world) requestBy(user, name string, operation v1beta1.Operation) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation, RequestedBy: user, Failover: takesOver(operation), Expect: expectedBy(operation)},
+		Namespace: namespace, Name: name,
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation, RequestedBy: user, Failover: takesOver(operation), Expect: expectedBy(operation)},
 	}))
 }
 
 func (w *world) approve(user string, run *v1beta1.RecoveryRun, change func(*v1beta1.RunApproval)) {
 	w.t.Helper()
 	a := &v1beta1.RunApproval{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: run.Name + "-" + user},
+		Namespace: namespace, Name: run.Name + "-" + user,
 		Spec: v1beta1.RunApprovalSpec{
 			RunRef: v1beta1.RunReference{Name: run.Name}, Digest: recovery.AwaitedDigest(run), ApprovedBy: user,
 		},
@@ -105,8 +105,8 @@ func TestHeldClusterIsLeftAlone(t *testing.T) {
 	w.plan(nil)
 	w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
 	w.must(w.store.Store.Create(t.Context(), &v1beta1.Hold{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "load-test"},
-		Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Reason: "a load test runs", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))},
+		Namespace: namespace, Name: "load-test",
+		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Reason: "a load test runs", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))},
 	}))
 	w.requestRun("refused", v1beta1.OperationTeardown)
 	f := w.finish("refused").Status.Failure

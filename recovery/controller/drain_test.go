@@ -328,7 +328,7 @@ func TestHeldInTheMiddleOfADrain(t *testing.T) {
 	w.until("run", "the drain", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "overloaded")
 	})
-	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "demo"}}
+	hold := &v1beta1.Hold{Namespace: namespace, Name: "demo"}
 	hold.Spec = v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Reason: "a demo", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))}
 	w.must(w.store.Store.Create(t.Context(), hold))
 	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "Held" || strings.Contains(f.Message, "nothing was deleted") || !strings.Contains(f.Message, "its drain had begun") {

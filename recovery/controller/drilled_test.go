@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -134,7 +133,7 @@ func TestDrillClosesTheServersOfOtherClusters(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(*v1beta1.RecoveryPlan) {})
 	for name, host := range map[string]string{"private": "10.0.0.9", "public": "192.0.2.1"} {
-		other := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+		other := &clusterv1.Cluster{Namespace: namespace, Name: name}
 		other.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: host, Port: 6443}
 		w.must(w.store.Store.Create(t.Context(), other))
 	}

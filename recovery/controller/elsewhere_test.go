@@ -30,7 +30,7 @@ func (w *world) abroad() {
 	w.t.Helper()
 	w.far = fake.New(w.t, fake.Options{Clock: w.clock, System: farSystem})
 	w.must(w.store.Store.Create(w.t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "far"}, Data: map[string][]byte{"value": []byte("far")},
+		Namespace: namespace, Name: "far", Data: map[string][]byte{"value": []byte("far")},
 	}))
 }
 

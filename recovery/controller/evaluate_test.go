@@ -55,7 +55,7 @@ func (w *world) ready(change func(*v1beta1.RecoveryPlan)) {
 
 func withoutSecret(name string) func(*world) {
 	return func(w *world) {
-		w.must(w.store.Store.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}))
+		w.must(w.store.Store.Delete(w.t.Context(), &corev1.Secret{Namespace: namespace, Name: name}))
 	}
 }
 
@@ -94,7 +94,7 @@ func breakages() map[string]breakage {
 		}, world: withoutSecret("age"), status: "False", found: []string{"BootstrapSecrets", "BootstrapSecrets"}, says: "Secret fleet/other"},
 		"a bootstrap Secret is empty": {world: func(w *world) {
 			withoutSecret("age")(w)
-			w.must(w.store.Store.Create(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}}))
+			w.must(w.store.Store.Create(w.t.Context(), &corev1.Secret{Namespace: namespace, Name: "age"}))
 		}, status: "False", found: []string{"BootstrapSecrets"}, says: "is empty"},
 		"credentials are gone": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"} },
 			world: probing(dead), status: "False", found: []string{"Secrets"}, says: "spec.source.secretRef"},
@@ -137,13 +137,13 @@ func breakages() map[string]breakage {
 		"nothing to apply": {world: func(w *world) { w.engine.objects = 0 }, status: "False", found: []string{"Rendering"}, says: "no object"},
 		"lint": {world: func(w *world) {
 			w.engine.findings = []lint.Finding{
-				{Problem: manifests.Problem{Rule: "missing", Severity: lint.Error, Object: manifests.ID{Kind: "Pod", Name: "p"}, Message: "it is missing", Fix: "Add it."}},
-				{Problem: manifests.Problem{Rule: "key", Severity: lint.Error, Object: manifests.ID{Kind: "Secret", Name: "s"}, Message: "canary"}},
-				{Problem: manifests.Problem{Rule: "luck", Severity: lint.Warning}}, {Problem: manifests.Problem{Rule: "note", Severity: lint.Note}},
+				{Rule: "missing", Severity: lint.Error, Object: manifests.ID{Kind: "Pod", Name: "p"}, Message: "it is missing", Fix: "Add it."},
+				{Rule: "key", Severity: lint.Error, Object: manifests.ID{Kind: "Secret", Name: "s"}, Message: "canary"},
+				{Rule: "luck", Severity: lint.Warning}, {Rule: "note", Severity: lint.Note},
 			}
 		}, status: "False", found: []string{"Lint", "Lint", "wLint"}, says: "missing: it is missing. Add it."},
 		"a new cluster refuses an object": {world: func(w *world) {
-			w.engine.rehearsal.Refusals = []manifests.Problem{{Object: manifests.ID{Kind: "Pod", Name: "p"}, Origin: manifests.Origin{File: "a.yaml", Line: 3}, Message: "spec.hostname: too long"}}
+			w.engine.rehearsal.Refusals = []manifests.Problem{{Object: manifests.ID{Kind: "Pod", Name: "p"}, File: "a.yaml", Line: 3, Message: "spec.hostname: too long"}}
 			w.engine.rehearsal.Gaps = []validate.Gap{{Reason: "no answer", Count: 2, First: manifests.ID{Kind: "Pod", Name: "q"}}}
 		}, status: "False", found: []string{"Validation", "wValidation"}, says: "Pod p (a.yaml:3) cannot be created, because the API server rejects it: spec.hostname: too long\nnot tested: 2 objects, such as Pod q: no answer"},
 		"lint has a bug": {world: func(w *world) { w.engine.panicsOnLint = true }, status: "Unknown", found: []string{"wInternal"}, says: "bug in Refloat"},
@@ -226,7 +226,7 @@ func TestLaterRunDisprovesBlockers(t *testing.T) {
 		if !strings.Contains(message, "Secret fleet/"+name) {
 			t.Errorf("the run does not name Secret %s: %s", name, message)
 		}
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Data: map[string][]byte{"a": {1}}}
+		secret := &corev1.Secret{Namespace: namespace, Name: name, Data: map[string][]byte{"a": {1}}}
 		w.must(w.store.Store.Create(t.Context(), secret))
 	}
 	w.requestRun("second", v1beta1.OperationRebuild)

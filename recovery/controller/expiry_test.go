@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -22,8 +21,8 @@ func TestExpiredSecretsOfPlan(t *testing.T) {
 		p.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"}
 	})
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git", Annotations: map[string]string{keys.AnnotationExpires: "2020-03-01"}},
-		Data:       map[string][]byte{"password": []byte("canary")},
+		Namespace: namespace, Name: "git", Annotations: map[string]string{keys.AnnotationExpires: "2020-03-01"},
+		Data: map[string][]byte{"password": []byte("canary")},
 	}))
 	inc := w.existing(earlier)
 	w.identity(inc, "ca", "sa")

@@ -24,7 +24,7 @@ import (
 func (w *world) other() {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryPlan{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"},
+		Namespace: namespace, Name: "other",
 		Spec: v1beta1.RecoveryPlanSpec{
 			Source:  v1beta1.GitSource{URL: "https://git.example.com/fleet.git"},
 			Cluster: v1beta1.ClusterTemplate{Name: "spare", Path: "capi"},
@@ -81,7 +81,7 @@ func (w *world) calls() []string {
 
 func (w *world) active() *v1beta1.ActiveRole {
 	w.t.Helper()
-	s, err := record.Active(w.t.Context(), w.store.Store, &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}})
+	s, err := record.Active(w.t.Context(), w.store.Store, &v1beta1.RecoveryPlan{Namespace: namespace, Name: "plan", Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}})
 	w.must(err)
 	return s
 }
@@ -236,7 +236,7 @@ func TestGracefulFailover(t *testing.T) {
 	w.engine.loss = &loss.Preview{Lost: []loss.Item{{ID: manifests.ID{Kind: "ConfigMap", Namespace: "a", Name: "by-hand"}, What: loss.Object, Class: loss.Lost}}, Total: 1}
 	graceful := func(name string) {
 		w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+			Namespace: namespace, Name: name,
 			Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover,
 				Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}}, Expect: v1beta1.Expectation{State: v1beta1.ExpectAlive}},
 		}))
@@ -244,7 +244,7 @@ func TestGracefulFailover(t *testing.T) {
 	graceful("precious")
 	w.failsWith("precious", "WouldLose", "by-hand")
 	w.engine.loss = nil
-	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "hold"},
+	hold := &v1beta1.Hold{Namespace: namespace, Name: "hold",
 		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour))), Reason: "audit"}}
 	w.must(w.store.Store.Create(t.Context(), hold))
 	graceful("held")
@@ -283,7 +283,7 @@ func TestDrainedBeforeItIsStopped(t *testing.T) {
 				return "200 OK", nil
 			}
 			w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "over"},
+				Namespace: namespace, Name: "over",
 				Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover,
 					Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}}, Expect: v1beta1.Expectation{State: v1beta1.ExpectAlive}},
 			}))

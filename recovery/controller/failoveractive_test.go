@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -55,7 +54,7 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 // used for a failover, also after the plan of that primary or one of the records was deleted.
 func TestActiveForAnother(t *testing.T) {
 	for _, deleted := range []client.Object{
-		&v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}},
+		&v1beta1.RecoveryPlan{Namespace: namespace, Name: "plan"},
 		recordOf("spare"),
 		recordOf("dev"),
 	} {
@@ -65,12 +64,12 @@ func TestActiveForAnother(t *testing.T) {
 		w.existing(earlier)
 		w.requestRun("over", v1beta1.OperationFailover)
 		w.succeeds("over")
-		third := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
+		third := &v1beta1.RecoveryPlan{Namespace: namespace, Name: "third", Spec: w.planNow().Spec}
 		third.Spec.Cluster.Name = "third"
 		w.must(w.store.Store.Create(t.Context(), third))
 		w.must(w.store.Store.Delete(t.Context(), deleted))
 		for from, to := range map[string]string{"third": "other", "other": "third"} {
-			w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: from}, Spec: v1beta1.RecoveryRunSpec{
+			w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{Namespace: namespace, Name: from, Spec: v1beta1.RecoveryRunSpec{
 				PlanRef: v1beta1.PlanReference{Name: from}, Operation: v1beta1.OperationFailover,
 				Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to}}, Expect: v1beta1.Expectation{State: v1beta1.ExpectDead},
 			}}))
@@ -109,8 +108,8 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 	spare := w.uid("spare")
 	down := func(name, plan, cluster string, change func(*v1beta1.RecoveryRun)) {
 		run := &v1beta1.RecoveryRun{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: v1beta1.OperationTeardown, Expect: v1beta1.Expectation{Cluster: cluster, ClusterUID: w.uid(cluster)}},
+			Namespace: namespace, Name: name,
+			Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: v1beta1.OperationTeardown, Expect: v1beta1.Expectation{Cluster: cluster, ClusterUID: w.uid(cluster)}},
 		}
 		if change != nil {
 			change(run)
@@ -122,7 +121,7 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 	if w.uid("spare") != spare {
 		t.Fatal("it was touched")
 	}
-	again := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "again"},
+	again := &v1beta1.RecoveryRun{Namespace: namespace, Name: "again",
 		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "other"}, Operation: v1beta1.OperationRebuild}}
 	w.must(w.store.Store.Create(t.Context(), again))
 	w.succeeds("again") // a user fixed it, and it is active as before
@@ -146,7 +145,7 @@ func TestRebuildByAnotherPlan(t *testing.T) {
 	w.existing(earlier)
 	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
-	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "up"},
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{Namespace: namespace, Name: "up",
 		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "twin"}, Operation: v1beta1.OperationRebuild}}))
 	w.failsWith("up", "NotActive", "plan other has been active for plan twin")
 }
@@ -156,7 +155,7 @@ func TestElsewhere(t *testing.T) {
 	w := newWorld(t)
 	ask := func(want ...string) {
 		t.Helper()
-		says, err := record.NewReplaced(w.store.Store)(t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"},
+		says, err := record.NewReplaced(w.store.Store)(t.Context(), &v1beta1.RecoveryPlan{Namespace: namespace, Name: "plan",
 			Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}})
 		w.must(err)
 		for _, part := range want {
@@ -201,8 +200,8 @@ func TestBlindUndoIsRefused(t *testing.T) {
 	undo := func(name string, stage v1beta1.FailoverStage) {
 		w.must(w.r.ChangeClusterRecord(t.Context(), namespace, "dev", func(spec *v1beta1.ClusterRecordSpec) error {
 			spec.Active = &v1beta1.ActiveRole{
-				ActiveStatus: v1beta1.ActiveStatus{Plan: "plan", Cluster: "dev", Epoch: 1},
-				Pending:      v1beta1.PendingFailover{Plan: "other", Cluster: "spare", Stage: stage},
+				Plan: "plan", Cluster: "dev", Epoch: 1,
+				Pending: v1beta1.PendingFailover{Plan: "other", Cluster: "spare", Stage: stage},
 			}
 			return nil
 		}))

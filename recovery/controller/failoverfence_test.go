@@ -104,7 +104,7 @@ func TestFenceHookWithoutItsSecret(t *testing.T) {
 	w.other()
 	w.existing(earlier)
 	power := func() *corev1.Secret {
-		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "power"}, Data: map[string][]byte{"token": []byte("canary-power")}}
+		return &corev1.Secret{Namespace: namespace, Name: "power", Data: map[string][]byte{"token": []byte("canary-power")}}
 	}
 	w.must(w.store.Store.Create(t.Context(), power()))
 	w.hook = func(httpclient.Message) (string, error) {

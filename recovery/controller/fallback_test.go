@@ -80,7 +80,7 @@ func (w *storing) outage(spec v1beta1.FailoverPolicySpec) (*v1beta1.FailoverPoli
 	w.clock.Step(2 * time.Hour)
 	w.store.Workload(w.uid("dev")).Stop()
 	since := metav1.NewMicroTime(w.clock.Now())
-	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}, Spec: spec}
+	policy := &v1beta1.FailoverPolicy{Namespace: namespace, Name: "prod", UID: "policy-uid", Spec: spec}
 	policy.Status.Outages = []v1beta1.Outage{{ClusterUID: w.uid("dev"), Since: since, ConfirmedAt: since}}
 	w.must(w.store.Store.Create(w.t.Context(), policy))
 	run := detect.RunFor(detect.Observation{Policy: policy}, w.planNow(), "it is dead")
@@ -110,7 +110,7 @@ func (w *storing) repeat(policy *v1beta1.FailoverPolicy, name string) string {
 // standby adds the plan "other" with the same repository, and gives both plans a verified point.
 func (w *storing) standby() {
 	plan := w.planNow()
-	other := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}, Spec: plan.Spec}
+	other := &v1beta1.RecoveryPlan{Namespace: namespace, Name: "other", Spec: plan.Spec}
 	other.Spec.Cluster.Name, other.Spec.Cluster.Path, other.Spec.State = "spare", "spare", []v1beta1.StatePath{{Path: "state", Namespace: "default"}}
 	w.good = w.repo.Commit(map[string]string{"spare/cluster.yaml": w.clusterFile("spare")})
 	w.must(w.store.Store.Create(w.t.Context(), other))

@@ -30,10 +30,9 @@ func withSlowLoadBalancer(t *testing.T) (*world, *corev1.Service) {
 	w.other()
 	cluster := w.existing(earlier)
 	owner := metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{
+	service := &corev1.Service{
 		Namespace: namespace, Name: "api-server", OwnerReferences: []metav1.OwnerReference{owner},
-		Finalizers: []string{"service.kubernetes.io/load-balancer-cleanup"},
-	}}
+		Finalizers: []string{"service.kubernetes.io/load-balancer-cleanup"}}
 	w.must(w.store.Store.Create(t.Context(), service))
 	return w, service
 }

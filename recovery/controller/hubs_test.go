@@ -32,7 +32,7 @@ func hubWorld(t *testing.T, operation v1beta1.Operation, hubs ...v1beta1.Hub) *w
 	w.existing(earlier)
 	if operation == v1beta1.OperationFailover {
 		w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryPlan{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"},
+			Namespace: namespace, Name: "other",
 			Spec: v1beta1.RecoveryPlanSpec{
 				Source: v1beta1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1beta1.ClusterTemplate{Name: "spare", Path: "capi"},
 				State: []v1beta1.StatePath{{Path: "state"}}, Hubs: hubs,

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -92,7 +91,7 @@ func TestImagesAreAskedFor(t *testing.T) {
 	const many = 300
 	w, registry := newWorld(t), newImageRegistry(t)
 	w.askRegistries(nil)
-	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "pull"}, Data: map[string][]byte{
+	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{Namespace: namespace, Name: "pull", Data: map[string][]byte{
 		".dockerconfigjson": fmt.Appendf(nil, `{"auths":{"%s/private":{"username":"me","password":"canary"}}}`, registry.host),
 	}}))
 	w.ready(func(p *v1beta1.RecoveryPlan) {

@@ -19,8 +19,8 @@ import (
 // brokenState adds an error to the repository that keeps a new cluster from coming up.
 func brokenState(w *world) {
 	w.engine.findings = []lint.Finding{
-		{Problem: manifests.Problem{Rule: "sync-wave-contradiction", Severity: lint.Error, Object: manifests.ID{Group: "batch", Kind: "Job", Namespace: "web", Name: "migrate"}, Message: "it comes too early", Fix: "Move it."}},
-		{Problem: manifests.Problem{Rule: "luck", Severity: lint.Warning}},
+		{Rule: "sync-wave-contradiction", Severity: lint.Error, Object: manifests.ID{Group: "batch", Kind: "Job", Namespace: "web", Name: "migrate"}, Message: "it comes too early", Fix: "Move it."},
+		{Rule: "luck", Severity: lint.Warning},
 	}
 }
 

@@ -57,12 +57,10 @@ func (w *world) identityAt(m *fake.Management, inc capi.Incarnation, purposes ..
 	w.t.Helper()
 	for _, purpose := range purposes {
 		w.must(m.Store.Create(w.t.Context(), &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: namespace, Name: inc.Name + "-" + purpose, Labels: map[string]string{clusterv1.ClusterNameLabel: inc.Name},
-				OwnerReferences: []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}},
-			},
-			Type: clusterv1.ClusterSecretType,
-			Data: map[string][]byte{"tls.crt": []byte("certificate of " + purpose), "tls.key": []byte("key of " + purpose)},
+			Namespace: namespace, Name: inc.Name + "-" + purpose, Labels: map[string]string{clusterv1.ClusterNameLabel: inc.Name},
+			OwnerReferences: []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}},
+			Type:            clusterv1.ClusterSecretType,
+			Data:            map[string][]byte{"tls.crt": []byte("certificate of " + purpose), "tls.key": []byte("key of " + purpose)},
 		}))
 	}
 }
@@ -321,7 +319,7 @@ func keysAndDown(t *testing.T) (*world, *faultyStore) {
 func TestIdentityOutlivesTheCluster(t *testing.T) {
 	byHand := func(w *world, key string) {
 		data := map[string][]byte{"tls.crt": []byte("certificate of ca"), "tls.key": []byte(key)}
-		w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev-ca"}, Data: data}))
+		w.must(w.store.Store.Create(t.Context(), &corev1.Secret{Namespace: namespace, Name: "dev-ca", Data: data}))
 	}
 	for name, test := range map[string]struct {
 		night        func(*world, *faultyStore)

@@ -183,7 +183,7 @@ func (r *Reconciler) fallBack(ctx context.Context, run *v1beta1.RecoveryRun) (ca
 	if run.DeletionTimestamp != nil || run.Spec.Cancel != nil {
 		return "", nil
 	}
-	next := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: name}, Spec: recovery.Repetition(run)}
+	next := &v1beta1.RecoveryRun{Namespace: run.Namespace, Name: name, Spec: recovery.Repetition(run)}
 	err = r.scheduler.Create(ctx, next)
 	if apierrors.IsForbidden(err) || apierrors.IsInvalid(err) { // the run must still end, and release its lock
 		r.Event(run, v1beta1.ReasonWarning, "the run is not repeated from a recovery point: %v", err)

@@ -172,7 +172,7 @@ func TestBackupMustOutlastTheWeekend(t *testing.T) {
 		"the schedule is gone": {v1beta1.OperationTeardown, &v1beta1.ScheduledTime{Name: "gone"}, w.clock.Now()},
 		"manual teardown":      {v1beta1.OperationTeardown, nil, w.clock.Now()},
 	} {
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Spec: v1beta1.RecoveryRunSpec{Operation: test.operation, Schedule: test.schedule}}
+		run := &v1beta1.RecoveryRun{Namespace: namespace, Spec: v1beta1.RecoveryRunSpec{Operation: test.operation, Schedule: test.schedule}}
 		if got, err := r.BackupNeededAt(t.Context(), run); err != nil || !got.Equal(test.rebuild.Add(time.Hour)) {
 			t.Errorf("%s: backups must last until %v, want an hour after %v: %v", name, got, test.rebuild, err)
 		}

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -17,9 +16,9 @@ import (
 // cluster.
 func TestManagementClusterIsNeverDeleted(t *testing.T) {
 	node := func(w *world, cluster, namespace string) {
-		w.must(w.store.Store.Create(w.t.Context(), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "n", Annotations: map[string]string{
+		w.must(w.store.Store.Create(w.t.Context(), &corev1.Node{Name: "n", Annotations: map[string]string{
 			clusterv1.ClusterNameAnnotation: cluster, clusterv1.ClusterNamespaceAnnotation: namespace,
-		}}}))
+		}}))
 	}
 	kubeconfig := func(w *world) *corev1.Secret {
 		held := &corev1.Secret{}
@@ -67,7 +66,7 @@ func TestManagementClusterIsNeverDeleted(t *testing.T) {
 			w.plan(nil)
 			inc := w.existing(earlier)
 			test.change(w, inc)
-			_, err := w.r.checker.PreviousCluster(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace},
+			_, err := w.r.checker.PreviousCluster(t.Context(), &v1beta1.RecoveryRun{Namespace: namespace,
 				Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}}, Status: v1beta1.RecoveryRunStatus{Pinned: &v1beta1.PinnedInputs{}}},
 				v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}})
 			if test.refuse == "" && err != nil || test.refuse != "" && (err == nil || !strings.Contains(err.Error(), test.refuse)) {

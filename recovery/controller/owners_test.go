@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -35,7 +34,7 @@ func (w *world) appliedByFlux(spec string) {
 	w.must(yaml.Unmarshal([]byte(`{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: clusters, namespace: flux-system}, spec: `+spec+`,
   status: {lastHandledReconcileAt: refloat-1, inventory: {entries: [{id: fleet_dev_cluster.x-k8s.io_Cluster}]}}}`), owner))
 	w.must(w.store.Store.Create(t.Context(), owner))
-	w.must(w.store.Store.Patch(t.Context(), &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev"}}, client.RawPatch(types.MergePatchType,
+	w.must(w.store.Store.Patch(t.Context(), &clusterv1.Cluster{Namespace: namespace, Name: "dev"}, client.RawPatch(types.MergePatchType,
 		[]byte(`{"metadata":{"labels":{"kustomize.toolkit.fluxcd.io/name":"clusters","kustomize.toolkit.fluxcd.io/namespace":"flux-system"}}}`))))
 	w.fail = func(verb string, o client.Object) error {
 		if _, cluster := o.(*clusterv1.Cluster); cluster && verb == "delete" && !w.owner().Suspended() {

@@ -26,7 +26,7 @@ import (
 // copyPlan creates a plan with the spec of "plan".
 func (w *world) copyPlan(name string) {
 	w.t.Helper()
-	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: w.planNow().Spec}))
+	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryPlan{Namespace: namespace, Name: name, Spec: w.planNow().Spec}))
 }
 
 // checked returns what refloat check finds for a plan.
@@ -156,10 +156,10 @@ func TestRecordsOutliveThePlan(t *testing.T) {
 	w.turnedDown("down", v1beta1.ReasonHeld)
 	w.must(w.store.Store.DeleteAllOf(t.Context(), &v1beta1.Hold{}, client.InNamespace(namespace)))
 	w.must(w.store.Store.Delete(t.Context(), w.run("down")))
-	w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "down-report"}}))
+	w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{Namespace: namespace, Name: "down-report"}))
 	old := w.planNow()
 	w.must(w.store.Store.Delete(t.Context(), old))
-	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: old.Spec}))
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryPlan{Namespace: namespace, Name: "plan", Spec: old.Spec}))
 	w.requestRun("down", v1beta1.OperationTeardown)
 	w.turnedDown("down", v1beta1.ReasonDuplicateRun)
 
@@ -169,7 +169,7 @@ func TestRecordsOutliveThePlan(t *testing.T) {
 	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
 	w.requestFor("renamed", "up", v1beta1.OperationRebuild)
 	w.turnedDown("up", "NotActive")
-	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "back"}, Spec: v1beta1.RecoveryRunSpec{
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{Namespace: namespace, Name: "back", Spec: v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: "renamed"}, Operation: v1beta1.OperationFailback,
 		Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "renamed"}}, Expect: v1beta1.Expectation{State: v1beta1.ExpectDead},
 	}}))
@@ -191,7 +191,7 @@ func TestFailbackFencesTheActiveCluster(t *testing.T) {
 
 	standby := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "other"}, standby))
-	renamed := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "renamed"}, Spec: *standby.Spec.DeepCopy()}
+	renamed := &v1beta1.RecoveryPlan{Namespace: namespace, Name: "renamed", Spec: *standby.Spec.DeepCopy()}
 	standby.Spec.Cluster.Name = "typo"
 	w.must(w.store.Store.Update(t.Context(), standby))
 	w.requestRun("with-a-typo", v1beta1.OperationFailback)
@@ -221,10 +221,10 @@ func TestFencedClusterStaysDown(t *testing.T) {
 	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
 
-	third := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
+	third := &v1beta1.RecoveryPlan{Namespace: namespace, Name: "third", Spec: w.planNow().Spec}
 	third.Spec.Cluster.Name = "third"
 	w.must(w.store.Store.Create(t.Context(), third))
-	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "to-fenced"}, Spec: v1beta1.RecoveryRunSpec{
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{Namespace: namespace, Name: "to-fenced", Spec: v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: third.Name}, Operation: v1beta1.OperationFailover,
 		Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "plan"}}, Expect: v1beta1.Expectation{State: v1beta1.ExpectDead},
 	}}))
@@ -262,7 +262,7 @@ func TestQuotaHasRoomForTheNextCluster(t *testing.T) {
 	clusters := func(n int64) corev1.ResourceList {
 		return corev1.ResourceList{"count/clusters.cluster.x-k8s.io": *resource.NewQuantity(n, resource.DecimalSI)}
 	}
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "clusters"}, Status: corev1.ResourceQuotaStatus{Hard: clusters(1), Used: clusters(2)}}
+	quota := &corev1.ResourceQuota{Namespace: namespace, Name: "clusters", Status: corev1.ResourceQuotaStatus{Hard: clusters(1), Used: clusters(2)}}
 	w.must(w.store.Store.Create(t.Context(), quota))
 	w.refusedBoth("plan", v1beta1.OperationTeardown, v1beta1.ReasonUnrecoverable, "raise the quota")
 	w.refusedBoth("plan", v1beta1.OperationRebuild, v1beta1.ReasonQuotaExceeded, "allows 1 of count/clusters.cluster.x-k8s.io, and with the new cluster there would be 2")
@@ -313,7 +313,7 @@ func TestRotate(t *testing.T) {
 
 	config, err := clientcmd.RESTConfigFromKubeConfig(w.secret("dev-kubeconfig").Data["value"])
 	w.must(err)
-	planted := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev-ca"}, Data: map[string][]byte{"tls.crt": config.CAData, "tls.key": []byte("planted")}}
+	planted := &corev1.Secret{Namespace: namespace, Name: "dev-ca", Data: map[string][]byte{"tls.crt": config.CAData, "tls.key": []byte("planted")}}
 	held := planted.DeepCopy()
 	w.must(w.store.Store.Create(t.Context(), held))
 	w.refusedBoth("plan", v1beta1.OperationTeardown, v1beta1.ReasonCANotRotated, "Secret fleet/dev-ca is not deleted with the Cluster")
@@ -366,7 +366,7 @@ func TestHoldOutlivesItsPlan(t *testing.T) {
 		},
 		"the hold has the cluster": func(w *world) {
 			w.existing(earlier)
-			w.must(w.store.Store.Create(t.Context(), &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "keep"},
+			w.must(w.store.Store.Create(t.Context(), &v1beta1.Hold{Namespace: namespace, Name: "keep",
 				Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Cluster: "dev", Reason: "a demo"}}))
 		},
 	} {

@@ -32,8 +32,8 @@ func TestRequestsAreDeleted(t *testing.T) {
 	clock := clocktesting.NewFakeClock(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC))
 	request := func(name string, age time.Duration) *v1beta1.PlanRequest {
 		return &v1beta1.PlanRequest{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, CreationTimestamp: metav1.NewTime(clock.Now().Add(-age))},
-			Spec:       v1beta1.PlanRequestSpec{Type: v1beta1.RequestCredentials, Groups: []string{"sre"}, Recipient: key.Recipient().String()},
+			Namespace: "fleet", Name: name, CreationTimestamp: metav1.NewTime(clock.Now().Add(-age)),
+			Spec: v1beta1.PlanRequestSpec{Type: v1beta1.RequestCredentials, Groups: []string{"sre"}, Recipient: key.Recipient().String()},
 		}
 	}
 	fresh, stale := request("fresh", 0), request("stale", time.Hour)

@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -66,7 +65,7 @@ func newStoring(t *testing.T, change func(*v1beta1.RecoveryPlan)) *storing {
 		o.Engine, o.Points = realRendering{w.engine, engine.New(engine.Options{Clock: w.clock})}, point.New(files, key)
 	}
 	w.replace()
-	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git"}, Data: map[string][]byte{"ca.crt": w.git.CA()}}))
+	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{Namespace: namespace, Name: "git", Data: map[string][]byte{"ca.crt": w.git.CA()}}))
 	w.plan(func(p *v1beta1.RecoveryPlan) {
 		p.Spec.Source = v1beta1.GitSource{URL: w.git.URL("fleet.git"), SecretRef: &v1beta1.LocalSecretReference{Name: "git"}}
 		if change != nil {
@@ -95,7 +94,7 @@ func (w *storing) clusterFile(name string) (file string) {
 func (w *storing) start(name string, operation v1beta1.Operation, change func(*v1beta1.RecoveryRunSpec)) string {
 	w.clock.Step(2 * time.Hour)
 	run := &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation},
+		Namespace: namespace, Name: name, Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation},
 	}
 	if change != nil {
 		change(&run.Spec)

@@ -3,8 +3,6 @@ package controller
 import (
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -20,7 +18,7 @@ func backedUpAndDown(t *testing.T) *storing {
 	w.repo.Commit(map[string]string{"state/backup.yaml": "apiVersion: velero.io/v1\nkind: Schedule\nmetadata: {name: daily, namespace: default}\nspec: {schedule: '0 2 * * *', template: {}}\n"})
 	w.verifiedAndDown()
 	w.remember(func(m *data.Memory) {
-		*m = data.Memory{Exact: true, At: w.clock.Now(), Last: &data.Record{DataRecord: v1beta1.DataRecord{Summary: "the last one"}}}
+		*m = data.Memory{Exact: true, At: w.clock.Now(), Last: &data.Record{Summary: "the last one"}}
 	})
 	w.r.Points.StoreData(t.Context(), w.run("night"))
 	return w
@@ -67,7 +65,7 @@ func TestNoEmptyClusterWhileTheStoreFails(t *testing.T) {
 // After a failover, the plan that had the data must not offer its last backup as exact.
 func TestFailoverOutdatesTheBackup(t *testing.T) {
 	w := backedUpAndDown(t)
-	other := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}, Spec: w.planNow().Spec}
+	other := &v1beta1.RecoveryPlan{Namespace: namespace, Name: "other", Spec: w.planNow().Spec}
 	other.Spec.Cluster = v1beta1.ClusterTemplate{Name: "spare", Path: "spare"}
 	w.repo.Commit(map[string]string{"spare/cluster.yaml": w.clusterFile("spare")})
 	w.must(w.store.Store.Create(t.Context(), other))

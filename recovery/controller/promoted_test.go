@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -66,7 +65,7 @@ func TestNoDefaultBranchBeforeTheFirstPromotion(t *testing.T) {
 // plan ends the warning, also after that point is deleted.
 func TestCommitSetByHand(t *testing.T) {
 	w := newStoring(t, nil)
-	origin := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "qa"}}
+	origin := &v1beta1.RecoveryPlan{Namespace: namespace, Name: "qa"}
 	origin.Spec.Cluster.Name = "qa"
 	w.must(w.store.Store.Create(t.Context(), origin))
 	w.must(w.store.Store.Create(t.Context(), recordOf("qa")))

@@ -37,7 +37,7 @@ func TestProposalAsksTheCluster(t *testing.T) {
 			w.plan(nil)
 			inc := w.existing(earlier)
 			since := metav1.NewMicroTime(w.clock.Now())
-			policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
+			policy := &v1beta1.FailoverPolicy{Namespace: namespace, Name: "prod", UID: "policy-uid"}
 			policy.Status.Outages = []v1beta1.Outage{{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}}
 			if c.policy != nil {
 				c.policy(policy)
@@ -46,7 +46,7 @@ func TestProposalAsksTheCluster(t *testing.T) {
 			if c.world != nil {
 				c.world(w)
 			}
-			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
+			run := &v1beta1.RecoveryRun{Namespace: namespace, Name: "run"}
 			run.Spec = v1beta1.RecoveryRunSpec{
 				PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild,
 				Expect:   v1beta1.Expectation{ClusterUID: inc.UID},
@@ -76,11 +76,11 @@ func TestProposalForALostRegion(t *testing.T) {
 	w.other()
 	inc := w.existingElsewhere()
 	since := metav1.NewMicroTime(w.clock.Now())
-	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
+	policy := &v1beta1.FailoverPolicy{Namespace: namespace, Name: "prod", UID: "policy-uid"}
 	policy.Status.Outages = []v1beta1.Outage{{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}}
 	w.must(w.store.Store.Create(t.Context(), policy))
 	w.lost = true
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
+	run := &v1beta1.RecoveryRun{Namespace: namespace, Name: "run"}
 	run.Spec = v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover, Failover: takesOver(v1beta1.OperationFailover),
 		Expect:   v1beta1.Expectation{ClusterUID: inc.UID, State: v1beta1.ExpectDead},

@@ -48,7 +48,7 @@ func recorded(t *testing.T, change func(*v1beta1.RecoveryRunSpec)) *world {
 
 func (w *world) hold(name string) {
 	w.t.Helper()
-	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	hold := &v1beta1.Hold{Namespace: namespace, Name: name}
 	hold.Spec = v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Reason: "a demo", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))}
 	w.must(w.store.Store.Create(w.t.Context(), hold))
 }
@@ -57,7 +57,7 @@ func (w *world) hold(name string) {
 func (w *world) holdAll() {
 	w.t.Helper()
 	w.r.observer.System = "refloat-system"
-	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.r.observer.System, Name: "stop"}}
+	hold := &v1beta1.Hold{Namespace: w.r.observer.System, Name: "stop"}
 	hold.Spec = v1beta1.HoldSpec{Runs: v1beta1.HoldAutomatic, Reason: "the data center moves"}
 	w.must(w.store.Store.Create(w.t.Context(), hold))
 }
@@ -130,7 +130,7 @@ func TestClusterFailsAfterTheSlot(t *testing.T) {
 	}
 	w.until("run", "its slot", func(*v1beta1.RecoveryRun) bool { return len(w.budgeted().Status.Slots) == 1 })
 	w.fail = nil
-	w.must(w.store.Store.Delete(t.Context(), &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}}))
+	w.must(w.store.Store.Delete(t.Context(), &clusterv1.Cluster{Namespace: namespace, Name: "other"}))
 	if w.failsWith("run", "BudgetExceeded", "down or about to be: other"); len(w.deletes) != 0 {
 		t.Errorf("deleted %v", w.deletes)
 	}

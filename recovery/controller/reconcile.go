@@ -95,12 +95,10 @@ func (r *Reconciler) logAction(ctx context.Context, o recovery.Observation, d re
 // actionFailed handles a failed action. It returns nil to observe again at once.
 func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, d recovery.Decision, err error) error {
 	step := d.Step()
-	var gone *capi.NotFoundError
-	var deposed *capi.DeposedError
-	if errors.As(err, &gone) {
+	if _, ok := errors.AsType[*capi.NotFoundError](err); ok {
 		return nil // the next observation shows that it is gone
 	}
-	if errors.As(err, &deposed) {
+	if _, ok := errors.AsType[*capi.DeposedError](err); ok {
 		r.Work.Drop(o.Run.UID)
 		return fmt.Errorf("%s: %w", step, err)
 	}

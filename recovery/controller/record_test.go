@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -14,7 +13,7 @@ import (
 )
 
 func recordOf(cluster string) *v1beta1.ClusterRecord {
-	return &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster}}
+	return &v1beta1.ClusterRecord{Namespace: namespace, Name: cluster}
 }
 
 // holders returns the runs that have a lock.
@@ -32,7 +31,7 @@ func (w *world) holders() (runs []types.UID) {
 // setActive edits the record of the cluster dev.
 func (w *world) setActive(plan, cluster string, epoch int64) {
 	w.must(w.r.ChangeClusterRecord(w.t.Context(), namespace, "dev", func(record *v1beta1.ClusterRecordSpec) error {
-		record.Active = &v1beta1.ActiveRole{ActiveStatus: v1beta1.ActiveStatus{Plan: plan, Cluster: cluster, Epoch: epoch}}
+		record.Active = &v1beta1.ActiveRole{Plan: plan, Cluster: cluster, Epoch: epoch}
 		return nil
 	}))
 }
@@ -132,7 +131,7 @@ func TestRunStaysUntilItsResultIsRecorded(t *testing.T) {
 			w.must(w.store.Store.Create(t.Context(), record))
 		},
 		"by a policy": func(w *world) {
-			policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev"}}
+			policy := &v1beta1.FailoverPolicy{Namespace: namespace, Name: "dev"}
 			policy.Status = v1beta1.FailoverPolicyStatus{ObservedGeneration: 1, Outages: []v1beta1.Outage{{Plan: "plan"}}}
 			w.must(w.store.Store.Create(t.Context(), policy))
 		},

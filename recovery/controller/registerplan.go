@@ -98,7 +98,7 @@ func (r *Registrar) attempt(ctx context.Context, h v1beta1.Hub) (recovery.Answer
 		return recovery.Answer{}, err
 	}
 	caller := hub.Caller{Hooks: hook.Sender{Secret: r.access.Secret, Post: r.post, Clock: r.access.Clock}}
-	return caller.Attempt(ctx, recovery.Scope{Side: recovery.Side{Namespace: r.plan.Namespace}}, hub.Request{
+	return caller.Attempt(ctx, recovery.Scope{Namespace: r.plan.Namespace}, hub.Request{
 		Step: v1beta1.CallRegister, Hub: h, Management: r.management, Plan: r.plan.Namespace + "/" + r.plan.Name,
 		Cluster: r.cluster.Name, UID: r.cluster.UID, Endpoint: cluster.Endpoint, Again: r.again,
 		Guard: func(ctx context.Context) error {

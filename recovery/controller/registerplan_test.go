@@ -30,7 +30,7 @@ func TestRegistrarCallsHook(t *testing.T) {
 	h := v1beta1.Hub{Name: "cmdb", Type: "Hook", URL: server.URL, SecretRef: &v1beta1.LocalSecretReference{Name: "cmdb"}}
 	w := newWorld(t)
 	w.plan(func(*v1beta1.RecoveryPlan) {}) // without the hub, so that the teardown does not call it
-	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "cmdb"}, Data: map[string][]byte{"token": []byte("abc")}}))
+	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{Namespace: namespace, Name: "cmdb", Data: map[string][]byte{"token": []byte("abc")}}))
 	r := &Registrar{access: w.r.Access, plan: w.planned(), cluster: w.existing(earlier), again: "now", post: httpclient.Post}
 
 	result, err := r.Register(t.Context(), h, func(reason string) { t.Log(reason) })

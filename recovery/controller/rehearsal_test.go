@@ -25,7 +25,7 @@ func rehearsing(t *testing.T) *world {
 	w.other()
 	w.existing(earlier)
 	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"},
+		Namespace: namespace, Name: "run",
 		Spec: v1beta1.RecoveryRunSpec{
 			PlanRef: v1beta1.PlanReference{Name: "other"}, Operation: v1beta1.OperationDrill,
 			Drill: v1beta1.DrillRequest{Rehearses: &v1beta1.PlanReference{Name: "plan"}, Keep: &metav1.Duration{Duration: 10 * time.Second}},
@@ -71,8 +71,8 @@ func TestKeptDrillDoesNotHideLaterRuns(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "drill"},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationDrill, Drill: v1beta1.DrillRequest{Keep: &metav1.Duration{Duration: time.Minute}}},
+		Namespace: namespace, Name: "drill",
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationDrill, Drill: v1beta1.DrillRequest{Keep: &metav1.Duration{Duration: time.Minute}}},
 	}))
 	w.until("drill", "the kept copy", recovery.Keeping)
 	w.step("drill")

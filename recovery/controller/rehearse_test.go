@@ -22,7 +22,7 @@ func TestRefusedObjectsKeepTheCluster(t *testing.T) {
 			w.plan(nil)
 			inc := w.existing(earlier)
 			w.engine.rehearsal.Refusals = []manifests.Problem{{
-				Object: manifests.ID{Kind: "Pod", Namespace: "shop", Name: "web"}, Origin: manifests.Origin{File: "state/a.yaml", Line: 3}, Message: "spec.hostname: too long",
+				Object: manifests.ID{Kind: "Pod", Namespace: "shop", Name: "web"}, File: "state/a.yaml", Line: 3, Message: "spec.hostname: too long",
 			}}
 			w.requestRun("run", operation)
 			f := w.finish("run").Status.Failure
@@ -69,10 +69,10 @@ func TestPolicyWaitsForTheHelper(t *testing.T) {
 	w.other()
 	inc, since := w.existing(earlier), metav1.NewMicroTime(w.clock.Now())
 	w.store.Workload(inc.UID).Stop()
-	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
+	policy := &v1beta1.FailoverPolicy{Namespace: namespace, Name: "prod", UID: "policy-uid"}
 	policy.Status.Outages = []v1beta1.Outage{{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}}
 	w.must(w.store.Store.Create(t.Context(), policy))
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1beta1.RecoveryRunSpec{
+	run := &v1beta1.RecoveryRun{Namespace: namespace, Name: "run", Spec: v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover, Failover: takesOver(v1beta1.OperationFailover),
 		Expect:   v1beta1.Expectation{ClusterUID: inc.UID, State: v1beta1.ExpectDead},
 		Proposal: &v1beta1.Proposal{Name: "prod", UID: policy.UID, OutageSince: since},

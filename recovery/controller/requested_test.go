@@ -20,7 +20,7 @@ import (
 func (w *world) nightly() *v1beta1.RecoverySchedule {
 	w.t.Helper()
 	schedule := &v1beta1.RecoverySchedule{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nightly", UID: "nightly"},
+		Namespace: namespace, Name: "nightly", UID: "nightly",
 		Spec: v1beta1.RecoveryScheduleSpec{
 			PlanRef: &v1beta1.PlanReference{Name: "plan"}, TimeZone: "UTC", Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * *"},
 		},
@@ -42,8 +42,8 @@ func TestRequestThatIsOutOfDate(t *testing.T) {
 		return func(w *world, _ *v1beta1.RecoverySchedule) {
 			from := metav1.NewTime(w.clock.Now().Add(ahead))
 			w.must(w.store.Store.Create(w.t.Context(), &v1beta1.Hold{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "audit"},
-				Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, From: &from, Reason: "audit"},
+				Namespace: namespace, Name: "audit",
+				Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, From: &from, Reason: "audit"},
 			}))
 		}
 	}
@@ -66,7 +66,7 @@ func TestRequestThatIsOutOfDate(t *testing.T) {
 			w.existing(earlier)
 			s := w.nightly()
 			by := metav1.NewMicroTime(w.clock.Now().Add(2 * time.Hour))
-			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run", CreationTimestamp: metav1.NewTime(w.clock.Now())}}
+			run := &v1beta1.RecoveryRun{Namespace: namespace, Name: "run", CreationTimestamp: metav1.NewTime(w.clock.Now())}
 			run.Spec = v1beta1.RecoveryRunSpec{
 				PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationTeardown,
 				Schedule: &v1beta1.ScheduledTime{
@@ -99,7 +99,7 @@ func TestRequestedBy(t *testing.T) {
 	w := newWorld(t)
 	started := metav1.NewMicroTime(w.clock.Now())
 	for name, by := range map[string]string{"waits": "nightly", "works": "nightly", "another": "weekly"} {
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+		run := &v1beta1.RecoveryRun{Namespace: namespace, Name: name}
 		run.Spec.Schedule = &v1beta1.ScheduledTime{Name: by, UID: types.UID(by)}
 		w.must(w.store.Store.Create(t.Context(), run))
 		if name == "works" {

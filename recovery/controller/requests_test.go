@@ -6,7 +6,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
@@ -26,8 +25,8 @@ func (w *world) turnedDown(name, reason string, says ...string) *v1beta1.Recover
 func (w *world) insist(name string) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, Rebuild: v1beta1.RebuildRequest{Again: true}},
+		Namespace: namespace, Name: name,
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, Rebuild: v1beta1.RebuildRequest{Again: true}},
 	}))
 }
 
@@ -41,7 +40,7 @@ func TestCreatedAgain(t *testing.T) {
 	again := func() {
 		t.Helper()
 		w.must(w.store.Store.Delete(t.Context(), w.run("march")))
-		w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "march-report"}})) // as the garbage collector does
+		w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{Namespace: namespace, Name: "march-report"})) // as the garbage collector does
 		w.clock.Step(48 * time.Hour)
 		w.requestRun("march", v1beta1.OperationRebuild)
 		if run := w.turnedDown("march", v1beta1.ReasonDuplicateRun); !strings.Contains(run.Status.Failure.Message, "another name") {
@@ -114,7 +113,7 @@ func TestCreatedAgainFarAway(t *testing.T) {
 	w.requestRun("march", v1beta1.OperationRebuild)
 	w.succeeds("march")
 	w.must(w.store.Store.Delete(t.Context(), w.run("march")))
-	w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "march-report"}}))
+	w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{Namespace: namespace, Name: "march-report"}))
 	old := w.planNow()
 	w.must(w.store.Store.Delete(t.Context(), old))
 	created := &v1beta1.RecoveryPlan{Spec: old.Spec}

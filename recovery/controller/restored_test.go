@@ -21,7 +21,7 @@ func TestRunFromGitAfterRestore(t *testing.T) {
 	restored := w.existing(earlier)
 	apply := func(name string, cluster types.UID) {
 		w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+			Namespace: namespace, Name: name,
 			Spec: v1beta1.RecoveryRunSpec{
 				PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild,
 				Expect: v1beta1.Expectation{ClusterUID: cluster}, Rebuild: v1beta1.RebuildRequest{Again: true},
@@ -52,8 +52,8 @@ func TestRunFromGitWaitsForTheHoldOfARestore(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			hold := &v1beta1.Hold{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "restored", Labels: map[string]string{keys.LabelHeldByRestore: "true"}},
-				Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Runs: v1beta1.HoldAutomatic, Reason: "a restore"},
+				Namespace: namespace, Name: "restored", Labels: map[string]string{keys.LabelHeldByRestore: "true"},
+				Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Runs: v1beta1.HoldAutomatic, Reason: "a restore"},
 			}
 			run := &v1beta1.RecoveryRun{ObjectMeta: byTool}
 			run.Namespace, run.Name = namespace, "march"

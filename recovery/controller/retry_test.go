@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -76,7 +75,7 @@ func TestRetryRefused(t *testing.T) {
 		"it came up since":               {func(w *world) { w.retry("up", "first"); w.succeeds("up") }, "run up has since recovered Cluster dev"},
 		"an unknown run":                 {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("first"))) }, "does not exist"},
 		"bootstrap Secrets are gone": {func(w *world) {
-			w.must(w.store.Store.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}}))
+			w.must(w.store.Store.Delete(w.t.Context(), &corev1.Secret{Namespace: namespace, Name: "age"}))
 		}, "age"},
 		"it does not render": {func(w *world) { w.engine.renderErr = recovery.Faultf("StateInvalid", "a.yaml:3: no kind") }, "a.yaml:3"},
 	} {

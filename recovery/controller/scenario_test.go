@@ -97,7 +97,7 @@ func TestPreflightDestroysNothing(t *testing.T) {
 }
 
 func foreignSecret(w *world, name string) template.Source {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name + "-extra"}}
+	secret := &corev1.Secret{Namespace: namespace, Name: name + "-extra"}
 	w.must(client.IgnoreAlreadyExists(w.store.Store.Create(w.t.Context(), secret)))
 	src := fake.Sources(name)[4]
 	src.Object.SetName(name + "-extra")
@@ -209,7 +209,7 @@ func TestClusterReplacedBeforeDelete(t *testing.T) {
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Finalizers = nil })
 			old := w.cluster("dev")
 			w.must(w.store.Store.Delete(t.Context(), old))
-			w.must(w.store.Store.Create(t.Context(), &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev"}, Spec: old.Spec}))
+			w.must(w.store.Store.Create(t.Context(), &clusterv1.Cluster{Namespace: namespace, Name: "dev", Spec: old.Spec}))
 		}
 		return nil
 	}

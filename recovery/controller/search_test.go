@@ -360,8 +360,8 @@ var actions = map[string]func(*team, userStep){
 				t.heldByName[s.Plan] = plan.Spec.Cluster.Name
 			}
 			t.must(t.store.Store.Create(t.t.Context(), &v1beta1.Hold{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: s.Plan},
-				Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: s.Plan}, Cluster: t.heldByName[s.Plan], Reason: "a test runs"},
+				Namespace: namespace, Name: s.Plan,
+				Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: s.Plan}, Cluster: t.heldByName[s.Plan], Reason: "a test runs"},
 			}))
 		}
 	},
@@ -469,7 +469,7 @@ func newTeam(tb testing.TB) *team {
 	t.useRepositoryAndStore()
 	kept := map[string][]v1beta1.KeptSecret{"prod": {stateSecret}, "standby": {stateSecret}}
 	for _, name := range []string{"prod", "dev", "standby"} {
-		t.must(t.store.Store.Create(tb.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1beta1.RecoveryPlanSpec{
+		t.must(t.store.Store.Create(tb.Context(), &v1beta1.RecoveryPlan{Namespace: namespace, Name: name, Spec: v1beta1.RecoveryPlanSpec{
 			Source:  v1beta1.GitSource{URL: "https://git.example.com/fleet.git", Ref: v1beta1.GitRef{Branch: name}},
 			Cluster: v1beta1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1beta1.StatePath{{Path: "state"}}, KeptSecrets: kept[name],
 			Failover: &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{Name: "dns", URL: "https://dns.example.com"}}},
@@ -535,7 +535,7 @@ func (t *team) applyPlan(from, to string, deletesOld bool) {
 		t.deletePlan(from)
 	}
 	old.Spec.Source.Ref.Branch = to
-	t.must(t.store.Store.Create(t.t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: to}, Spec: old.Spec}))
+	t.must(t.store.Store.Create(t.t.Context(), &v1beta1.RecoveryPlan{Namespace: namespace, Name: to, Spec: old.Spec}))
 	t.holdFollows(to, old.Spec.Cluster.Name)
 }
 
@@ -569,7 +569,7 @@ func (t *team) holdFollows(plan, cluster string) {
 // due creates the run that a schedule for all plans creates when a time is due. It takes the standby's
 // plan in place of one that does not exist.
 func (t *team) due(plan string, operation v1beta1.Operation) {
-	s := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nights"}, Spec: v1beta1.RecoveryScheduleSpec{
+	s := &v1beta1.RecoverySchedule{Namespace: namespace, Name: "nights", Spec: v1beta1.RecoveryScheduleSpec{
 		PlanSelector: &metav1.LabelSelector{}, TimeZone: "UTC", Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 8 * * *"},
 	}}
 	if !t.get(s.Name, s) {
@@ -596,8 +596,8 @@ func (t *team) switchTo(plan string, operation v1beta1.Operation, to string) {
 
 func (t *team) request(plan string, operation v1beta1.Operation, change func(*v1beta1.RecoveryRunSpec)) {
 	run := &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprint("run-", len(t.requested))},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: operation, RequestedBy: "ada"},
+		Namespace: namespace, Name: fmt.Sprint("run-", len(t.requested)),
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: operation, RequestedBy: "ada"},
 	}
 	if change != nil {
 		change(&run.Spec)

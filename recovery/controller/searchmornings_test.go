@@ -132,7 +132,7 @@ func newOffice(tb testing.TB) *office {
 	w.store.Store = interceptor.NewClient(w.store.Store, interceptor.Funcs{Create: o.provision})
 	w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Disposable = v1beta1.DisposableObjects })
 	w.must(w.store.Store.Create(tb.Context(), &v1beta1.RecoverySchedule{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nights"},
+		Namespace: namespace, Name: "nights",
 		Spec: v1beta1.RecoveryScheduleSpec{
 			PlanSelector: &metav1.LabelSelector{}, TimeZone: "UTC",
 			Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 8 * * *"},
@@ -231,7 +231,7 @@ func (o *office) scheduled(spec v1beta1.RecoveryRunSpec) v1beta1.RecoveryRunSpec
 func (o *office) carryOut(spec v1beta1.RecoveryRunSpec) *v1beta1.RecoveryRun {
 	o.runs++
 	spec.PlanRef.Name = o.planName
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprint("run-", o.runs)}, Spec: spec}
+	run := &v1beta1.RecoveryRun{Namespace: namespace, Name: fmt.Sprint("run-", o.runs), Spec: spec}
 	o.must(o.store.Store.Create(o.t.Context(), run))
 	return o.drive(run.Name)
 }
@@ -303,7 +303,7 @@ func (o *office) rename() {
 	plan := o.thePlan()
 	o.must(o.store.Store.Delete(o.t.Context(), plan))
 	o.planName += "x"
-	o.must(o.store.Store.Create(o.t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: o.planName}, Spec: plan.Spec}))
+	o.must(o.store.Store.Create(o.t.Context(), &v1beta1.RecoveryPlan{Namespace: namespace, Name: o.planName, Spec: plan.Spec}))
 	if o.host() != "" {
 		o.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[keys.AnnotationPlan] = o.planName })
 	}
@@ -335,7 +335,7 @@ func (o *office) toggleSecret() {
 		o.deleteBootstrapSecret()
 		return
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}, Data: map[string][]byte{"age.key": []byte("canary")}}
+	secret := &corev1.Secret{Namespace: namespace, Name: "age", Data: map[string][]byte{"age.key": []byte("canary")}}
 	o.must(o.store.Store.Create(o.t.Context(), secret))
 }
 

@@ -8,7 +8,6 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -94,7 +93,7 @@ func (t *team) restore(unpausesDead bool) {
 	}
 	t.must(m.Unpause(ctx, b.Backup, checked))
 	t.must(t.store.Store.DeleteAllOf(ctx, &v1beta1.Hold{}, client.InNamespace(namespace), client.HasLabels{"refloat.dev/held-by-restore"}))
-	t.must(t.store.Store.Delete(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "kube-system", Name: "refloat-restore"}}))
+	t.must(t.store.Store.Delete(ctx, &corev1.ConfigMap{Namespace: "kube-system", Name: "refloat-restore"}))
 	t.replace()
 }
 

@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
@@ -123,9 +122,9 @@ func (s secretServer) RoundTrip(request *http.Request) (*http.Response, error) {
 	out := httptest.NewRecorder()
 	out.Header().Set("Content-Type", "application/json")
 	err := json.NewEncoder(out).Encode(corev1.Secret{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: stateSecret.Namespace, Name: stateSecret.Name},
-		Data:       map[string][]byte{"key": []byte(s.value)},
+		APIVersion: "v1", Kind: "Secret",
+		Namespace: stateSecret.Namespace, Name: stateSecret.Name,
+		Data: map[string][]byte{"key": []byte(s.value)},
 	})
 	return out.Result(), err
 }

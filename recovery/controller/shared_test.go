@@ -20,11 +20,10 @@ import (
 // classOf creates a ClusterClass that is deleted with a Cluster.
 func (w *world) classOf(inc capi.Incarnation) {
 	w.t.Helper()
-	w.must(w.store.Store.Create(w.t.Context(), &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "clusterclasses." + clusterv1.GroupVersion.Group}}))
-	w.must(w.store.Store.Create(w.t.Context(), &clusterv1.ClusterClass{ObjectMeta: metav1.ObjectMeta{
+	w.must(w.store.Store.Create(w.t.Context(), &apiextensionsv1.CustomResourceDefinition{Name: "clusterclasses." + clusterv1.GroupVersion.Group}))
+	w.must(w.store.Store.Create(w.t.Context(), &clusterv1.ClusterClass{
 		Namespace: inc.Namespace, Name: "std", Labels: map[string]string{keys.LabelCluster: inc.Name},
-		OwnerReferences: []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}},
-	}}))
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}}}))
 }
 
 // neighbour creates another Cluster that uses the class.

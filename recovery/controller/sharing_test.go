@@ -48,8 +48,8 @@ func TestAnotherPlanOfTheCluster(t *testing.T) {
 			w.must(w.store.Store.Create(t.Context(), other))
 			if test.held {
 				w.must(w.store.Store.Create(t.Context(), &v1beta1.Hold{
-					ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "demo"},
-					Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "twin"}, Reason: "a demo", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))},
+					Namespace: namespace, Name: "demo",
+					Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "twin"}, Reason: "a demo", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))},
 				}))
 			}
 			w.existing(capi.Stamp{Run: "earlier", Epoch: 1})

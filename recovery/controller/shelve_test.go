@@ -17,13 +17,13 @@ func TestOldRunsLeaveTheCache(t *testing.T) {
 	w.plan(nil)
 	for i := range 30 {
 		at := metav1.NewMicroTime(w.clock.Now().Add(time.Duration(i-100) * time.Hour))
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("run-%02d", i)}}
+		run := &v1beta1.RecoveryRun{Namespace: namespace, Name: fmt.Sprintf("run-%02d", i)}
 		run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationDrill}
 		w.must(w.store.Store.Create(t.Context(), run))
 		run.Status.FinishedAt = &at
 		w.must(w.store.Store.Status().Update(t.Context(), run))
 	}
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: namespace, Name: "dev"}
 	for range 2 { // the second time there is nothing left to do
 		before := w.writes
 		w.must(w.r.History.LabelPast(t.Context(), plan))

@@ -313,7 +313,7 @@ func TestForget(t *testing.T) {
 		}
 	}
 	refused("plan plan still exists")
-	w.must(w.store.Store.Delete(t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}}))
+	w.must(w.store.Store.Delete(t.Context(), &v1beta1.RecoveryPlan{Namespace: namespace, Name: "plan"}))
 	refused("kubectl delete clusterrecord dev")
 	w.deleteRecords()
 	old, err := request.Abandoned(t.Context(), w.store.Store, points, plan)

@@ -45,7 +45,7 @@ func (w *world) gotKeptSecret() bool { return len(w.engine.secrets) == 2 }
 
 // secondPlan creates a plan with the spec of the first one.
 func (w *world) secondPlan(name string, change func(*v1beta1.RecoveryPlanSpec)) func(*v1beta1.RecoveryRunSpec) {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: w.planned().Spec}
+	plan := &v1beta1.RecoveryPlan{Namespace: namespace, Name: name, Spec: w.planned().Spec}
 	change(&plan.Spec)
 	w.must(w.store.Store.Create(w.t.Context(), plan))
 	return func(s *v1beta1.RecoveryRunSpec) { s.PlanRef.Name = name }

@@ -17,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 
@@ -100,7 +99,7 @@ func (r releaser) replacesAvoided(
 	if s.Avoid == "" || newest.Commit == s.Commit {
 		return nil
 	}
-	renderer := &rendering.Renderer{Keeper: point.Keeper{Access: r.Access}, Engine: r.engine}
+	renderer := &rendering.Renderer{Access: r.Access, Engine: r.engine}
 	avoided, err := renderer.RenderFrozen(ctx, recovery.PlanScope(plan), s.Avoid, nil)
 	switch {
 	case recovery.AsFault(err) != nil: // it is gone or does not render, unlike the newest one

@@ -17,7 +17,7 @@ func TestTurns(t *testing.T) {
 	w.plan(nil)
 	w.nightly()
 	for i := range 3 {
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("run-%d", i)}}
+		run := &v1beta1.RecoveryRun{Namespace: namespace, Name: fmt.Sprintf("run-%d", i)}
 		run.Spec = v1beta1.RecoveryRunSpec{
 			PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationDrill,
 			Schedule: &v1beta1.ScheduledTime{Name: "nightly", UID: "nightly", Concurrency: 1, Due: metav1.NewMicroTime(w.clock.Now().Add(time.Duration(i) * time.Second))},
@@ -49,7 +49,7 @@ func TestKeepExisting(t *testing.T) {
 			if exists {
 				w.existing(earlier)
 			}
-			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
+			run := &v1beta1.RecoveryRun{Namespace: namespace, Name: "run"}
 			run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, Expect: v1beta1.Expectation{Cluster: "dev"}}
 			w.must(w.store.Store.Create(t.Context(), run))
 			run = w.finish("run")

@@ -10,7 +10,6 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -95,7 +94,7 @@ func TestWorkOfARunThatIsGone(t *testing.T) {
 	w.must(w.reconcile("gone"))
 	<-ended
 	for key, want := range map[work.Key]recovery.WorkState{{Run: "uid", What: "waves"}: recovery.WorkNone, {Run: "uid", What: recovery.JobRender}: recovery.WorkNone, other: recovery.WorkReady} {
-		if got := pool.Jobs(&v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{UID: key.Run}}, key.What)[key.What].State; got != want {
+		if got := pool.Jobs(&v1beta1.RecoveryRun{UID: key.Run}, key.What)[key.What].State; got != want {
 			t.Errorf("%v is in state %v, want %v", key, got, want)
 		}
 	}

@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -181,7 +180,7 @@ func TestUserKeepsAWorkingCluster(t *testing.T) {
 }
 
 func (w *world) deleteBootstrapSecret() {
-	w.must(w.store.Store.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}}))
+	w.must(w.store.Store.Delete(w.t.Context(), &corev1.Secret{Namespace: namespace, Name: "age"}))
 }
 
 func TestMissingBootstrapSecret(t *testing.T) {
@@ -207,7 +206,7 @@ func TestMissingBootstrapSecret(t *testing.T) {
 		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 		w.clock.Step(time.Hour)
 		rotated := map[string][]byte{"age.key": []byte("rotated")}
-		w.must(w.store.Store.Update(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}, Data: rotated}))
+		w.must(w.store.Store.Update(t.Context(), &corev1.Secret{Namespace: namespace, Name: "age", Data: rotated}))
 		w.engine.loss = &loss.Preview{Matches: true}
 		w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
 		w.deleteBootstrapSecret()

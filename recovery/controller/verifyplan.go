@@ -69,7 +69,7 @@ func VerifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 	if err != nil {
 		return nil, err
 	}
-	renderer := &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: o.Engine}
+	renderer := &rendering.Renderer{Access: a, Engine: o.Engine}
 	imported := state.commit == ""
 	if imported {
 		renderer.Points = o.Points
@@ -182,7 +182,7 @@ func OpenPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1be
 
 // RenderPlan renders the newest commit of a plan. Its cluster does not have to run.
 func RenderPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*rendering.Result, error) {
-	return (&rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}).Render(ctx, recovery.PlanScope(plan), "")
+	return (&rendering.Renderer{Access: a, Engine: e}).Render(ctx, recovery.PlanScope(plan), "")
 }
 
 func runningCluster(ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {

@@ -39,7 +39,7 @@ func approvedRun(_ context.Context, o client.Object) []reconcile.Request {
 	if !ok {
 		return nil
 	}
-	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: approval.Namespace, Name: approval.Spec.RunRef.Name}}}
+	return []reconcile.Request{{Namespace: approval.Namespace, Name: approval.Spec.RunRef.Name}}
 }
 
 // gaveWay selects runs that ended, step aside, are being deleted or are gone, for which others may have waited.

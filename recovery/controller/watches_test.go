@@ -30,7 +30,7 @@ func TestWhatWakesAFinishedRun(t *testing.T) {
 		"a schedule":                    {&v1beta1.RecoverySchedule{ObjectMeta: named("nights")}, 1},
 		"its record":                    {&v1beta1.ClusterRecord{ObjectMeta: named("dev")}, 1},
 		"the record of another cluster": {&v1beta1.ClusterRecord{ObjectMeta: named("other")}, 0},
-		"a policy of another namespace": {&v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "other"}}, 0},
+		"a policy of another namespace": {&v1beta1.FailoverPolicy{Namespace: "other"}, 0},
 	} {
 		if woken := awaitedBy(w.store.Store)(t.Context(), test.changed); len(woken) != test.want {
 			t.Errorf("%s wakes %v, want %d runs", name, woken, test.want)

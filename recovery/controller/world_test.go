@@ -333,7 +333,7 @@ func tried(ctx context.Context, c client.Client, o runtime.ApplyConfiguration) e
 func (w *world) plan(change func(*v1beta1.RecoveryPlan)) {
 	w.t.Helper()
 	plan := &v1beta1.RecoveryPlan{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"},
+		Namespace: namespace, Name: "plan",
 		Spec: v1beta1.RecoveryPlanSpec{
 			Source:           v1beta1.GitSource{URL: "https://git.example.com/fleet.git"},
 			Cluster:          v1beta1.ClusterTemplate{Name: "dev", Path: "capi"},
@@ -347,14 +347,14 @@ func (w *world) plan(change func(*v1beta1.RecoveryPlan)) {
 	}
 	w.ordered = len(plan.Spec.After) > 0
 	w.must(w.store.Store.Create(w.t.Context(), plan))
-	w.must(w.store.Store.Create(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}, Data: map[string][]byte{"age.key": []byte("canary")}}))
+	w.must(w.store.Store.Create(w.t.Context(), &corev1.Secret{Namespace: namespace, Name: "age", Data: map[string][]byte{"age.key": []byte("canary")}}))
 }
 
 func (w *world) requestRun(name string, operation v1beta1.Operation) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation, Failover: takesOver(operation), Expect: expectedBy(operation)},
+		Namespace: namespace, Name: name,
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation, Failover: takesOver(operation), Expect: expectedBy(operation)},
 	}))
 }
 
@@ -383,7 +383,7 @@ func (w *world) deleteFinishedRuns() {
 	w.must(w.store.Store.List(w.t.Context(), runs))
 	for _, run := range runs.Items {
 		if !queue.HasWork(&run) {
-			report := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: run.Name + "-report"}}
+			report := &corev1.ConfigMap{Namespace: run.Namespace, Name: run.Name + "-report"}
 			w.must(w.store.Store.Delete(w.t.Context(), &run))
 			w.must(client.IgnoreNotFound(w.store.Store.Delete(w.t.Context(), report)))
 		}
@@ -396,7 +396,7 @@ func (w *world) reconcile(name string) error {
 }
 
 func requestFor(name string) ctrl.Request {
-	return ctrl.Request{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}}
+	return ctrl.Request{Namespace: namespace, Name: name}
 }
 
 // step reconciles once and lets Cluster API and the clock continue. A killed controller is

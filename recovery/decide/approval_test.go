@@ -24,7 +24,7 @@ func asking(o *recovery.Observation) {
 // approvedBy adds an approval that counts, with changes.
 func approvedBy(user string, changes ...func(*v1beta1.RunApproval)) change {
 	return func(o *recovery.Observation) {
-		a := v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Name: "yes-" + user}}
+		a := v1beta1.RunApproval{Name: "yes-" + user}
 		a.Spec = v1beta1.RunApprovalSpec{
 			RunRef: v1beta1.RunReference{Name: o.Run.Name}, Digest: o.Run.Status.Approval.Digest, ApprovedBy: user,
 		}
@@ -43,7 +43,7 @@ func rejectedBy(user string) change {
 
 func hold(until time.Time, changes ...func(*v1beta1.Hold)) change {
 	return func(o *recovery.Observation) {
-		h := v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "load-test"}, Spec: v1beta1.HoldSpec{Reason: "a load test runs", Until: new(metav1.NewTime(until))}}
+		h := v1beta1.Hold{Namespace: "fleet", Name: "load-test", Spec: v1beta1.HoldSpec{Reason: "a load test runs", Until: new(metav1.NewTime(until))}}
 		for _, change := range changes {
 			change(&h)
 		}

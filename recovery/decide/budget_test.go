@@ -22,7 +22,7 @@ func perHour(n int32) *int32 { return &n }
 func maxDown(s string) *intstr.IntOrString { v := intstr.Parse(s); return &v }
 
 func budgetOf(spec v1beta1.TeardownBudgetSpec, slots ...v1beta1.TeardownSlot) *v1beta1.TeardownBudget {
-	b := &v1beta1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "nightly", Generation: 3}, Spec: spec}
+	b := &v1beta1.TeardownBudget{Namespace: "fleet", Name: "nightly", Generation: 3, Spec: spec}
 	b.Status.Slots = slots
 	return b
 }
@@ -40,7 +40,7 @@ func over(s v1beta1.TeardownSlot) v1beta1.TeardownSlot { s.Finished = true; retu
 
 // ranTo returns the run of a slot.
 func ranTo(name string, deleted, finished bool) *v1beta1.RecoveryRun {
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)}}
+	run := &v1beta1.RecoveryRun{Name: name, UID: types.UID(name)}
 	run.Status.Pinned = &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: name}}}
 	run.Status.Previous = &v1beta1.Incarnation{Name: name, UID: "c"}
 	if deleted {

@@ -25,7 +25,7 @@ var t0 = time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 // in returns an observation of a run in a phase, one minute later, with all earlier phases done.
 // The zero phase is the time between the last phase and the end.
 func in(operation v1beta1.Operation, phase v1beta1.Phase, changes ...func(*recovery.Observation)) recovery.Observation {
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{keys.FinalizerRun}}}
+	run := &v1beta1.RecoveryRun{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{keys.FinalizerRun}}
 	run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation}
 	plan := &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}, BootstrapSecrets: []v1beta1.BootstrapSecret{{}}}}
 	recovery.RecordStart(run, plan, t0)
@@ -56,10 +56,9 @@ func in(operation v1beta1.Operation, phase v1beta1.Phase, changes ...func(*recov
 }
 
 func alive(uid string) recovery.Cluster {
-	return recovery.Cluster{Observation: capi.Observation{
-		Exists: true, Incarnation: capi.Incarnation{Namespace: "fleet", Name: "dev", UID: types.UID(uid)}, Kubeconfig: true, Initialized: true,
-		Conditions: []metav1.Condition{{Type: clusterv1.ClusterAvailableCondition, Status: metav1.ConditionTrue}},
-	}}
+	return recovery.Cluster{
+		Exists: true, Namespace: "fleet", Name: "dev", UID: types.UID(uid), Kubeconfig: true, Initialized: true,
+		Conditions: []metav1.Condition{{Type: clusterv1.ClusterAvailableCondition, Status: metav1.ConditionTrue}}}
 }
 
 const (

@@ -103,7 +103,7 @@ func TestInterruptedDrain(t *testing.T) {
 func TestRecordDrain(t *testing.T) {
 	o := in(tearingDown, v1beta1.PhaseTeardown, known)
 	entries := []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}, {Kind: drain.Volume, ID: "csi vol-1", Object: "PersistentVolume v", Kept: true}}
-	teardown.RecordSurvey(o.Run, teardown.Surveyed{Survey: drain.Survey{Needed: true, Newest: t0, Ledger: entries}}, t0)
+	teardown.RecordSurvey(o.Run, teardown.Surveyed{Needed: true, Newest: t0, Ledger: entries}, t0)
 	record := o.Run.Status.Deletion.Drain
 	if record.Found != 2 || record.FinishedAt != nil || !record.Newest.Equal(&metav1.Time{Time: t0}) {
 		t.Errorf("surveyed: %+v", record)
@@ -117,7 +117,7 @@ func TestRecordDrain(t *testing.T) {
 		t.Errorf("%+v", d)
 	}
 
-	teardown.RecordSurvey(o.Run, teardown.Surveyed{Survey: drain.Survey{Needed: true, Ledger: entries}}, t0)
+	teardown.RecordSurvey(o.Run, teardown.Surveyed{Needed: true, Ledger: entries}, t0)
 	record = o.Run.Status.Deletion.Drain
 	teardown.RecordDrain(o.Run, drain.Outcome{Unreadable: true, Waiting: "the cluster to answer"}, t0)
 	if record.Outcome != v1beta1.DrainTimedOut || record.LeftCount != 2 || !strings.HasPrefix(record.Message, "0 of 2 ") {

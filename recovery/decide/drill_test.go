@@ -16,8 +16,8 @@ import (
 
 func drillRun(change func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
 	run := &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "drill", UID: "drill"},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationDrill},
+		Namespace: "fleet", Name: "drill", UID: "drill",
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationDrill},
 	}
 	if change != nil {
 		change(run)
@@ -131,8 +131,8 @@ func TestOutcomes(t *testing.T) {
 func TestDrillOptions(t *testing.T) {
 	o, err := engine.DrillOptions(v1beta1.DrillPolicy{
 		Overrides: []v1beta1.DrillOverride{
-			{ObjectPattern: v1beta1.ObjectPattern{Kind: "Deployment", Name: "a"}, Action: v1beta1.DrillKeep, Reason: "reads only"},
-			{ObjectPattern: v1beta1.ObjectPattern{Name: "b"}, Action: v1beta1.DrillOmit},
+			{Kind: "Deployment", Name: "a", Action: v1beta1.DrillKeep, Reason: "reads only"},
+			{Name: "b", Action: v1beta1.DrillOmit},
 		},
 		Egress: &v1beta1.DrillEgress{Allow: []v1beta1.DrillDestination{{CIDR: "192.0.2.0/24", Ports: []int32{443}}}},
 	})

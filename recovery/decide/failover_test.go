@@ -145,10 +145,10 @@ func TestAllLocks(t *testing.T) {
 // takingOver returns a failover in its Fence phase, from plan a with cluster dev to plan b with
 // cluster spare.
 func takingOver(phase v1beta1.Phase, changes ...func(*recovery.Observation)) recovery.Observation {
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{keys.FinalizerRun}}}
+	run := &v1beta1.RecoveryRun{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{keys.FinalizerRun}}
 	run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "a"}, Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "b"}}}
 	plan := func(name, cluster string) *v1beta1.RecoveryPlan {
-		return &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)}, Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}}}
+		return &v1beta1.RecoveryPlan{Name: name, UID: types.UID(name), Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}}}
 	}
 	primary := plan("a", "dev")
 	primary.Spec.Failover = &v1beta1.PlanFailover{
@@ -242,7 +242,7 @@ func TestDecideFailover(t *testing.T) {
 		o.Holds = []v1beta1.Hold{{Spec: v1beta1.HoldSpec{Until: new(metav1.NewTime(t0.Add(time.Hour)))}}}
 	}
 	full := func(o *recovery.Observation) {
-		o.Budgets = []recovery.Budget{{Budget: &v1beta1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Name: "b"}}, Full: "1 of 1 is taken"}}
+		o.Budgets = []recovery.Budget{{Budget: &v1beta1.TeardownBudget{Name: "b"}, Full: "1 of 1 is taken"}}
 	}
 	longFence := inPolicy(func(p *v1beta1.PlanFailover) { p.Fence.Timeout.Duration = time.Hour })
 	paused := func(o *recovery.Observation) { // for three days, and no hook has stopped the cluster
@@ -374,8 +374,8 @@ func TestLockedClusters(t *testing.T) {
 // role returns an active role in which each plan has the name of its cluster.
 func role(active, pending string) *v1beta1.ActiveRole {
 	return &v1beta1.ActiveRole{
-		ActiveStatus: v1beta1.ActiveStatus{Plan: active, Cluster: active},
-		Pending:      v1beta1.PendingFailover{Plan: pending, Cluster: pending},
+		Plan: active, Cluster: active,
+		Pending: v1beta1.PendingFailover{Plan: pending, Cluster: pending},
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -61,7 +60,7 @@ func TestExpired(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			limit := int32(2)
-			plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "plan"}, Spec: v1beta1.RecoveryPlanSpec{RunHistoryLimit: &limit}}
+			plan := &v1beta1.RecoveryPlan{Name: "plan", Spec: v1beta1.RecoveryPlanSpec{RunHistoryLimit: &limit}}
 			runs := make([]v1beta1.RecoveryRun, len(test.runs))
 			for i, change := range test.runs {
 				runs[i].Spec.PlanRef.Name = "plan"
@@ -115,13 +114,13 @@ func TestYearFitsEtcd(t *testing.T) {
 		"10,000 objects": {10_000, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "plan"}}
+			plan := &v1beta1.RecoveryPlan{Name: "plan"}
 			var kept []v1beta1.RecoveryRun
 			for night := range 365 {
 				now := t0.Add(time.Duration(night) * 24 * time.Hour)
 				for operation, reported := range map[v1beta1.Operation]int{tearingDown: 1500, rebuilding: 60 * test.objects} {
-					run := v1beta1.RecoveryRun{}
-					run.Name = fmt.Sprintf("%s-%03d", operation, night)
+					run := v1beta1.RecoveryRun{
+						Name: fmt.Sprintf("%s-%03d", operation, night)}
 					run.UID, run.Annotations = types.UID(run.Name), map[string]string{"stands for": strings.Repeat("x", 5200)}
 					run.Spec.PlanRef.Name, run.Spec.Operation = plan.Name, operation
 					run.Status.FinishedAt, run.Status.ReportBytes = recovery.Micro(now), int64(reported)

@@ -20,8 +20,8 @@ func byTimetable(o *recovery.Observation) {
 func allHeld(runs v1beta1.HeldRuns) change {
 	return func(o *recovery.Observation) {
 		o.Holds = append(o.Holds, v1beta1.Hold{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "refloat-system", Name: "stop"},
-			Spec:       v1beta1.HoldSpec{Runs: runs, Reason: "the data center moves"},
+			Namespace: "refloat-system", Name: "stop",
+			Spec: v1beta1.HoldSpec{Runs: runs, Reason: "the data center moves"},
 		})
 	}
 }
@@ -73,7 +73,7 @@ func TestHoldInTheQueue(t *testing.T) {
 		"a rebuild, all held":  {rebuilding, []change{byTimetable, allHeld(v1beta1.HoldAll)}, recovery.TakeLock},
 		"a drill, all held":    {drilling, []change{byTimetable, allHeld(v1beta1.HoldAll)}, recovery.TakeLock},
 	} {
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Finalizers: []string{keys.FinalizerRun}, CreationTimestamp: metav1.NewTime(t0)}}
+		run := &v1beta1.RecoveryRun{Namespace: "fleet", Name: "run", UID: "run-uid", Finalizers: []string{keys.FinalizerRun}, CreationTimestamp: metav1.NewTime(t0)}
 		run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: c.operation}
 		plan := &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}}
 		o := recovery.Observation{Now: t0, Run: run, Plan: plan, Lock: recovery.Lock{State: recovery.LockFree}}

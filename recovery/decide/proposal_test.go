@@ -68,7 +68,7 @@ func TestAnotherClusterIsThere(t *testing.T) {
 func TestOutageOverSays(t *testing.T) {
 	p := &v1beta1.Proposal{Name: "prod", UID: "policy-uid", OutageSince: metav1.NewMicroTime(t0)}
 	policy := func(change func(*v1beta1.FailoverPolicy)) *v1beta1.FailoverPolicy {
-		f := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
+		f := &v1beta1.FailoverPolicy{Name: "prod", UID: "policy-uid"}
 		f.Status.Outages = []v1beta1.Outage{{ClusterUID: "old", Since: metav1.NewMicroTime(t0)}}
 		change(f)
 		return f
@@ -127,7 +127,7 @@ func TestProposalsWait(t *testing.T) {
 func TestSeenAlive(t *testing.T) {
 	p, over := &v1beta1.Proposal{UID: "policy-uid"}, metav1.NewMicroTime(t0)
 	policy := func(changes ...func(*v1beta1.FailoverPolicy)) *v1beta1.FailoverPolicy {
-		f := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
+		f := &v1beta1.FailoverPolicy{Name: "prod", UID: "policy-uid"}
 		f.Status.Outages = []v1beta1.Outage{{ClusterUID: "old"}}
 		for _, change := range changes {
 			change(f)

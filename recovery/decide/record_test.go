@@ -203,7 +203,7 @@ func TestPlanReady(t *testing.T) {
 		"WouldLose": metav1.ConditionTrue, "TeardownForbidden": metav1.ConditionTrue, "Held": metav1.ConditionTrue, "LeftoverCollides": metav1.ConditionTrue,
 		"Cancelled": metav1.ConditionTrue, "OutageOver": metav1.ConditionTrue,
 	} {
-		plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Generation: 3}}
+		plan := &v1beta1.RecoveryPlan{Generation: 3}
 		run := &v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{Pinned: &v1beta1.PinnedInputs{PlanGeneration: 3}}}
 		recovery.RecordPlanReady(plan, run, t0) // a successful preflight
 		if reason != "" {

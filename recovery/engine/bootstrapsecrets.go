@@ -44,7 +44,7 @@ func (e *engine) WriteBootstrapSecrets(ctx context.Context, target Target, secre
 
 func writeBootstrapSecret(ctx context.Context, client kubernetes.Interface, s BootstrapSecret) error {
 	mark := map[string]string{keys.LabelBootstrapSecret: "true"}
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.Namespace, Labels: mark}}
+	namespace := &corev1.Namespace{Name: s.Namespace, Labels: mark}
 	_, err := client.CoreV1().Namespaces().Create(ctx, namespace, metav1.CreateOptions{FieldManager: bootstrapSecretManager})
 	if err != nil && !apierrors.IsAlreadyExists(err) {
 		return bootstrapSecretRefused(s, err, "cannot create its namespace", schema.GroupKind{Kind: "Namespace"})

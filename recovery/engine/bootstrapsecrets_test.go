@@ -39,7 +39,7 @@ func TestBootstrapSecretRefused(t *testing.T) {
 		client := fake.NewClientset()
 		client.PrependReactor("*", test.resource, func(clienttesting.Action) (bool, runtime.Object, error) { return true, nil, test.err })
 		err := writeBootstrapSecret(t.Context(), client, BootstrapSecret{Namespace: "flux-system", Secret: &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "flux-system", Name: "age"}, Data: map[string][]byte{"a": []byte(value)}}})
+			Namespace: "flux-system", Name: "age", Data: map[string][]byte{"a": []byte(value)}}})
 		switch {
 		case err == nil:
 			t.Errorf("%s: no error", name)
@@ -56,13 +56,13 @@ func TestBootstrapSecretRefused(t *testing.T) {
 // TestBootstrapSecretKeepsItsLabels checks that Argo CD and Sealed Secrets find their Secrets on the new
 // cluster, and that labels that name an owner are not copied.
 func TestBootstrapSecretKeepsItsLabels(t *testing.T) {
-	got := bootstrapSecretLabels(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{
+	got := bootstrapSecretLabels(&corev1.Secret{Labels: map[string]string{
 		"argocd.argoproj.io/secret-type":               "repository",
 		"sealedsecrets.bitnami.com/sealed-secrets-key": "active",
 		"app.kubernetes.io/instance":                   "fleet",
 		"kustomize.toolkit.fluxcd.io/name":             "fleet",
 		"cluster.x-k8s.io/cluster-name":                "management",
-	}}})
+	}})
 	want := map[string]string{
 		keys.LabelBootstrapSecret:                      "true",
 		"argocd.argoproj.io/secret-type":               "repository",
@@ -78,16 +78,14 @@ func TestBootstrapSecretKeepsItsLabels(t *testing.T) {
 func TestClusterSecretKeepsItsLabels(t *testing.T) {
 	client := fake.NewClientset()
 	secret := BootstrapSecret{Namespace: "argocd", Secret: &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: "edge", Namespace: "fleet",
-			Labels: map[string]string{
-				"argocd.argoproj.io/secret-type": "cluster", "env": "prod", "team.example.com/tier": "1",
-				"app.kubernetes.io/instance": "fleet", "argocd.argoproj.io/instance": "fleet", "kustomize.toolkit.fluxcd.io/name": "fleet", "cluster.x-k8s.io/cluster-name": "m",
-			},
-			Annotations: map[string]string{
-				"region": "eu", "managed-by": "argocd.argoproj.io", "argocd.argoproj.io/tracking-id": "fleet:x",
-				"kubectl.kubernetes.io/last-applied-configuration": `{"stringData":{"config":"canary"}}`,
-			},
+		Name: "edge", Namespace: "fleet",
+		Labels: map[string]string{
+			"argocd.argoproj.io/secret-type": "cluster", "env": "prod", "team.example.com/tier": "1",
+			"app.kubernetes.io/instance": "fleet", "argocd.argoproj.io/instance": "fleet", "kustomize.toolkit.fluxcd.io/name": "fleet", "cluster.x-k8s.io/cluster-name": "m",
+		},
+		Annotations: map[string]string{
+			"region": "eu", "managed-by": "argocd.argoproj.io", "argocd.argoproj.io/tracking-id": "fleet:x",
+			"kubectl.kubernetes.io/last-applied-configuration": `{"stringData":{"config":"canary"}}`,
 		},
 		Data: map[string][]byte{"config": []byte("canary")},
 	}}

@@ -7,7 +7,6 @@ import (
 	"testing/fstest"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source/git"
@@ -81,7 +80,7 @@ func TestAllThatReachesADrill(t *testing.T) {
 		"the real server is closed":  {copyOf(t, endpoint, cni, moved), "{cidr:10.0.0.0/8,except:[10.0.0.5/32]}", "refused"},
 		"no other address":           {copyOf(t, endpoint, cni, nil), "ConfigMap shop/cni has 10.0.0.5, the address of the real API server", "server:"},
 		"an existing network":        {copyOf(t, network, "", nil), "uses the existing resource vpc-0123abcd", "kind:AWSCluster"},
-		"a network that may be used": {copyOf(t, network, "", nil, drill.Override{Pattern: manifests.Pattern{Kind: "AWSCluster"}, Action: drill.Keep}), "vpc-0123abcd", "refused"},
+		"a network that may be used": {copyOf(t, network, "", nil, drill.Override{Kind: "AWSCluster", Action: drill.Keep}), "vpc-0123abcd", "refused"},
 	} {
 		if !strings.Contains(test.got, test.has) || strings.Contains(test.got, test.lacks) {
 			t.Errorf("%s: want %q and not %q in\n%s", name, test.has, test.lacks, test.got)

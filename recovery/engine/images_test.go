@@ -26,7 +26,7 @@ func TestTheAnswerOfARegistryOverrulesTheTable(t *testing.T) {
 		{images.Available, "", 0}, {images.NotFound, "", 0}, {images.NoAccess, "", 1},
 		{images.Offline, "", 1}, {images.NoAccess, v1beta1.ImagesWarn, 0},
 	} {
-		checked := rendered.Checked([]images.Image{{Name: image, Result: images.Result{Status: c.status}}}, c.policy)
+		checked := rendered.Checked([]images.Image{{Name: image, Status: c.status}}, c.policy)
 		report, err := New(Options{}).Lint(checked, v1beta1.RecoveryPlanSpec{}, retired.Builtin().Checked())
 		if err != nil || report.Count(lint.Error) != c.errors {
 			t.Errorf("%+v: %+v, %v", c, report, err)

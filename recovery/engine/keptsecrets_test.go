@@ -13,7 +13,7 @@ import (
 
 func TestKeptSecretOnTheNewCluster(t *testing.T) {
 	secret := func(value string) *corev1.Secret {
-		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "state"}, Type: corev1.SecretTypeOpaque, Data: map[string][]byte{"a": []byte(value)}}
+		return &corev1.Secret{Namespace: "shop", Name: "state", Type: corev1.SecretTypeOpaque, Data: map[string][]byte{"a": []byte(value)}}
 	}
 	inGit := func(field string, value any) []manifests.Object {
 		return []manifests.Object{{Unstructured: &unstructured.Unstructured{Object: map[string]any{

@@ -25,7 +25,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/packed"
-	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/git"
@@ -268,7 +267,7 @@ func (o Options) ExpandOptions(request RenderRequest, kubernetes string) gitops.
 	}
 	return gitops.Options{
 		Sources: sources, Frozen: request.Frozen, KubeVersion: kubernetes, Mode: mode, Screen: screen, PathValues: request.PathValues,
-		Options:          render.Options{AllowRemoteBases: o.AllowRemoteBases, Offline: o.Offline, PathNamespaces: request.PathNamespaces},
+		AllowRemoteBases: o.AllowRemoteBases, Offline: o.Offline, PathNamespaces: request.PathNamespaces,
 		Repository:       source.Repository{URLs: knownAs(request.Source)},
 		BootstrapSecrets: request.BootstrapSecrets,
 		Optional:         request.Optional,
@@ -343,8 +342,7 @@ func (e *engine) Apply(
 	for _, o := range result.Objects {
 		objects = append(objects, objectOf(o))
 	}
-	var refused *apply.Error
-	if errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*apply.Error](err); ok {
 		err = recovery.Faultf(v1beta1.ReasonNotApplied, "%v", refused)
 	}
 	return objects, err

@@ -16,7 +16,7 @@ func TestUnreadAreThePartsThatAreMissing(t *testing.T) {
 		Warnings: []manifests.Problem{manifests.Warningf("other"), manifests.Problemf(manifests.NotChecked, manifests.Origin{File: "chart"}, "offline")},
 		Skipped: manifests.Problems{
 			{Message: "suspended"},
-			{Rule: manifests.NotChecked, Origin: manifests.Origin{File: "a.yaml", Line: 3}, Message: "needs\na ConfigMap"},
+			{Rule: manifests.NotChecked, File: "a.yaml", Line: 3, Message: "needs\na ConfigMap"},
 		},
 	}))
 	if want := []string{"a.yaml:3: needs a ConfigMap [not-checked]", "chart: offline [not-checked]"}; !slices.Equal(got, want) {

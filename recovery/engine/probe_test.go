@@ -5,7 +5,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -24,8 +23,8 @@ func TestLintSeesDatesOfBootstrapSecrets(t *testing.T) {
 	server := gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": fleet})
 	end := time.Date(2031, time.March, 1, 0, 0, 0, 0, time.UTC)
 	secret := BootstrapSecret{Namespace: "web", Secret: &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: "vault", Annotations: map[string]string{keys.AnnotationExpires: "2032-03-01"}},
-		Data:       map[string][]byte{"ca.crt": []byte(certtest.CA(t, "ca", end).PEM)},
+		Name: "vault", Annotations: map[string]string{keys.AnnotationExpires: "2032-03-01"},
+		Data: map[string][]byte{"ca.crt": []byte(certtest.CA(t, "ca", end).PEM)},
 	}}
 	e := New(Options{CacheDir: t.TempDir()})
 	rendered, err := e.Render(t.Context(), RenderRequest{

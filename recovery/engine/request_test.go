@@ -58,7 +58,7 @@ func TestArgoCDClusterNames(t *testing.T) {
 	request := RequestFor(v1beta1.RecoveryPlanSpec{ArgoCD: &v1beta1.ArgoCDPolicy{
 		Namespace: "gitops", Clusters: []v1beta1.ArgoCDCluster{{Name: "eu", Server: "https://eu.example.com"}},
 	}}, "ns", "eu", "", Access{})
-	got := (&engine{Options: Options{Clock: clocktesting.NewFakeClock(time.Now())}, shared: newSharing()}).expandOptions(request, "v1.36.0", nil).ArgoCD
+	got := (&engine{Clock: clocktesting.NewFakeClock(time.Now()), shared: newSharing()}).expandOptions(request, "v1.36.0", nil).ArgoCD
 	if got.Namespace != "gitops" || len(got.Clusters) != 1 || got.Clusters[0].Name != "eu" || got.Clusters[0].Server != "https://eu.example.com" {
 		t.Errorf("the expansion is told %+v", got)
 	}

@@ -212,7 +212,7 @@ func (s *session) writeImportSecret(ctx context.Context, namespace string, c cre
 	if err := s.Guard(ctx); err != nil {
 		return err
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: ocmImportSecret}, Data: map[string][]byte{"kubeconfig": kubeconfig}}
+	secret := &corev1.Secret{Name: ocmImportSecret, Data: map[string][]byte{"kubeconfig": kubeconfig}}
 	_, err = s.kube.CoreV1().Secrets(namespace).Create(ctx, secret, metav1.CreateOptions{})
 	if apierrors.IsNotFound(err) {
 		return fmt.Errorf("the hub has not created namespace %s for the ManagedCluster yet", namespace)

@@ -138,7 +138,7 @@ func Ask(ctx context.Context, c client.WithWatch, plan *v1beta1.RecoveryPlan, t 
 		return Answer{}, fmt.Errorf("ask the management cluster for your user name: %w", err)
 	}
 	request := &v1beta1.PlanRequest{
-		ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, GenerateName: "request-"},
+		Namespace: plan.Namespace, GenerateName: "request-",
 		Spec: v1beta1.PlanRequestSpec{
 			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Type: t, Options: string(options), Recipient: key.Recipient().String(),
 			User: review.Status.UserInfo.Username,

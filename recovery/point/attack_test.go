@@ -16,8 +16,8 @@ func TestPointsOfAnAttack(t *testing.T) {
 		{Name: "old", Time: day(1)},
 	}
 	markSuspects(entries)
-	named := Query{}
-	named.Name = "attacker"
+	named := Query{
+		Name: "attacker"}
 	for name, test := range map[string]struct {
 		q    Query
 		want []string

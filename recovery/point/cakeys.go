@@ -151,7 +151,7 @@ func (k Keeper) CompareCA(ctx context.Context, run *v1beta1.RecoveryRun, certifi
 
 // addCAKeys stores keys, and returns the time of their file.
 func (k Keeper) addCAKeys(ctx context.Context, id ID, keys capi.CAKeys) (*metav1.Time, error) {
-	secret := corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: caSecret}, Data: map[string][]byte{}}
+	secret := corev1.Secret{Name: caSecret, Data: map[string][]byte{}}
 	for purpose, part := range keys {
 		for key, value := range part {
 			secret.Data[purpose+"."+key] = value

@@ -10,8 +10,6 @@ import (
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
-
-	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestPointWithALaterDictionaryIsNotCalledDamaged(t *testing.T) {
@@ -56,7 +54,7 @@ func TestRotation(t *testing.T) {
 		}
 	}
 	prune(Retention{Count: 2})
-	p, _, err := with(next, old).Choose(t.Context(), Query{ID: shopID, PointSelector: v1beta1.PointSelector{Commit: "0000000"}})
+	p, _, err := with(next, old).Choose(t.Context(), Query{ID: shopID, Commit: "0000000"})
 	if err != nil {
 		t.Errorf("the old point is %+v: %v", p, err)
 	}

@@ -45,7 +45,7 @@ func (k Keeper) Restore(ctx context.Context, t Ticket, namespace, user string) (
 	if !strings.HasPrefix(string(t.ID), namespace+"/") {
 		return nil, fmt.Errorf("recovery point %s is not of a cluster in namespace %s", t.Point, namespace)
 	}
-	p, _, err := k.Points.Choose(ctx, Query{ID: t.ID, PointSelector: v1beta1.PointSelector{Name: t.Point}})
+	p, _, err := k.Points.Choose(ctx, Query{ID: t.ID, Name: t.Point})
 	if _, none := errors.AsType[*NoPointError](err); none {
 		return nil, fmt.Errorf("the controller's store has no recovery point %s. Give the controller the same store", t.Point)
 	} else if err != nil {

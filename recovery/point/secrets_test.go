@@ -7,7 +7,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
@@ -20,7 +19,7 @@ func keep(t *testing.T, l *Library, q Query, at time.Time, secrets ...string) {
 	var live []corev1.Secret
 	for _, s := range secrets {
 		name, value, _ := strings.Cut(s, "=")
-		live = append(live, corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name}, Data: map[string][]byte{"key": []byte(value)}})
+		live = append(live, corev1.Secret{Namespace: "shop", Name: name, Data: map[string][]byte{"key": []byte(value)}})
 	}
 	must(t, l.AddSecrets(t.Context(), q, keptNames, live, at))
 }

@@ -32,7 +32,7 @@ func must(t *testing.T, err error) {
 }
 
 func planFrom(name, from string) *v1beta1.RecoveryPlan {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: types.UID(name)}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: name, UID: types.UID(name)}
 	plan.Spec.Source.URL, plan.Spec.Cluster.Name = repository, name
 	if from != "" {
 		plan.Spec.Source.PromotedFrom = &v1beta1.PromotedFrom{Plan: from}
@@ -148,7 +148,7 @@ func TestOrigin(t *testing.T) {
 func TestApplyAndStandbys(t *testing.T) {
 	scheme := runtime.NewScheme()
 	must(t, v1beta1.AddToScheme(scheme))
-	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod"}}
+	policy := &v1beta1.FailoverPolicy{Namespace: "fleet", Name: "prod"}
 	policy.Spec.PlanRef.Name, policy.Spec.StandbyRef = "prod", &v1beta1.PlanReference{Name: "standby"}
 	plan := planFrom("prod", "qa")
 	plan.Annotations = map[string]string{keys.AnnotationChangedBy: "lin"}

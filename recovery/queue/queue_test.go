@@ -20,7 +20,7 @@ var t0 = time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 func scheduled(schedule, name string, limit, priority int32, due int, started bool) v1beta1.RecoveryRun {
 	at := metav1.NewMicroTime(time.Unix(int64(due), 0))
 	run := v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)},
+		Name: name, UID: types.UID(name),
 		Spec: v1beta1.RecoveryRunSpec{Schedule: &v1beta1.ScheduledTime{
 			Name: schedule, UID: types.UID(schedule), Concurrency: limit, Priority: priority, Due: at,
 		}},

@@ -15,7 +15,7 @@ import (
 func TestSlim(t *testing.T) {
 	at := metav1.NewMicroTime(time.Unix(1e9, 0))
 	full := func(change func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}}
+		run := &v1beta1.RecoveryRun{Name: "run"}
 		run.Status = v1beta1.RecoveryRunStatus{
 			FinishedAt: &at, Failure: &v1beta1.Failure{Reason: "Held", Message: "long"}, Phases: []v1beta1.PhaseRecord{{Name: v1beta1.PhaseWaves, Message: "long"}},
 			Pinned:   &v1beta1.PinnedInputs{Commit: "abc", Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev", Path: "long"}}},

@@ -72,8 +72,7 @@ func (r *Records) markActive(ctx context.Context, run *v1beta1.RecoveryRun, inc 
 	if err == nil {
 		err = clusters.MarkActive(ctx, access.Incarnation(run.Namespace, inc), epoch, serves)
 	}
-	var gone *capi.NotFoundError
-	if errors.As(err, &gone) {
+	if _, ok := errors.AsType[*capi.NotFoundError](err); ok {
 		return nil
 	}
 	return err

@@ -29,8 +29,8 @@ func finishedRun() *v1beta1.RecoveryRun {
 		return &m
 	}
 	return &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-drill-1"},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationDrill, Reason: "monthly"},
+		Namespace: "fleet", Name: "dev-drill-1",
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationDrill, Reason: "monthly"},
 		Status: v1beta1.RecoveryRunStatus{
 			StartedAt: at(0), FinishedAt: at(90), RecoveredAt: at(70),
 			Pinned: &v1beta1.PinnedInputs{Commit: strings.Repeat("a", 40), Plan: v1beta1.RecoveryPlanSpec{

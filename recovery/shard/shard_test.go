@@ -34,7 +34,7 @@ func TestExactlyOneProcessHasEachRun(t *testing.T) {
 func TestEmptiest(t *testing.T) {
 	var plans []v1beta1.RecoveryPlan
 	for i, label := range []string{"0", "0", "", "7", "", ""} {
-		plans = append(plans, v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{UID: types.UID(rune('a' + i)), Labels: map[string]string{keys.LabelShard: label}}})
+		plans = append(plans, v1beta1.RecoveryPlan{UID: types.UID(rune('a' + i)), Labels: map[string]string{keys.LabelShard: label}})
 	}
 	a := &Assigner{Role: Role{Shards: 2}}
 	for i, want := range []int{1, 1, 0, 1} {
@@ -53,7 +53,7 @@ func TestShardIsDownWithoutRenewals(t *testing.T) {
 		version string
 		down    bool
 	}{{0, "", true}, {2, "1", false}, {19, "1", false}, {21, "1", true}, {23, "2", false}} {
-		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{ResourceVersion: step.version}, Spec: coordinationv1.LeaseSpec{LeaseDurationSeconds: new(int32(15))}}
+		lease := &coordinationv1.Lease{ResourceVersion: step.version, Spec: coordinationv1.LeaseSpec{LeaseDurationSeconds: new(int32(15))}}
 		if r = r.next(lease, time.Unix(step.second, 0)); r.down != step.down {
 			t.Errorf("after %d s, the shard is down: %t", step.second, r.down)
 		}

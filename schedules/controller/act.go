@@ -105,10 +105,8 @@ func (p *planPass) runFor(d schedules.Decision) *v1beta1.RecoveryRun {
 		requested.ReadyBy = new(metav1.NewTime(due.ReadyBy))
 	}
 	return &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: plan.Namespace, Name: schedules.RunName(schedule.UID, plan.Name, due, d.Attempt),
-			Labels: map[string]string{keys.LabelSchedule: string(schedule.UID)},
-		},
+		Namespace: plan.Namespace, Name: schedules.RunName(schedule.UID, plan.Name, due, d.Attempt),
+		Labels: map[string]string{keys.LabelSchedule: string(schedule.UID)},
 		Spec: v1beta1.RecoveryRunSpec{
 			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.Operation(due.Operation),
 			Expect:   v1beta1.Expectation{Cluster: plan.Spec.Cluster.Name, ClusterUID: p.seen.ClusterUID},

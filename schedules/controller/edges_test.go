@@ -108,8 +108,8 @@ func TestLabelComesLater(t *testing.T) {
 func (w *world) hold(until string) *v1beta1.Hold {
 	w.t.Helper()
 	h := &v1beta1.Hold{
-		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "release"},
-		Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time(until))), Reason: "release night"},
+		Namespace: w.ns, Name: "release",
+		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time(until))), Reason: "release night"},
 	}
 	w.must(w.c.Create(w.t.Context(), h))
 	return h
@@ -153,7 +153,7 @@ func TestBrokenIsRecreated(t *testing.T) {
 		w := newWorld(t)
 		s := w.office(nil)
 		if broken {
-			failed := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: "failed"}}
+			failed := &v1beta1.RecoveryRun{Namespace: s.Namespace, Name: "failed"}
 			failed.Spec = v1beta1.RecoveryRunSpec{PlanRef: *s.Spec.PlanRef, Operation: v1beta1.OperationRebuild}
 			w.must(w.c.Create(t.Context(), failed))
 			at := metav1.NewMicroTime(w.time("12:00"))
@@ -179,7 +179,7 @@ func TestGoodAfterAFailover(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
 	ended := func(name string, operation v1beta1.Operation, at string, change func(*v1beta1.RecoveryRun)) {
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: name}}
+		run := &v1beta1.RecoveryRun{Namespace: s.Namespace, Name: name}
 		run.Spec = v1beta1.RecoveryRunSpec{PlanRef: *s.Spec.PlanRef, Operation: operation}
 		change(run)
 		status := run.Status

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -29,10 +28,10 @@ func TestLargeSchedulesGatherTheirNews(t *testing.T) {
 	if err := v1beta1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
-	large := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "large"}}
+	large := &v1beta1.RecoverySchedule{Name: "large"}
 	large.Status.PlanCount = 1000
 	both := func(context.Context, client.Object) []reconcile.Request {
-		return []reconcile.Request{{NamespacedName: client.ObjectKey{Name: "large"}}, {NamespacedName: client.ObjectKey{Name: "gone"}}}
+		return []reconcile.Request{{Name: "large"}, {Name: "gone"}}
 	}
 	queue := delays{of: map[string]time.Duration{}}
 	gathered(fake.NewClientBuilder().WithScheme(scheme).WithObjects(large).Build(), both).Update(t.Context(), event.UpdateEvent{}, queue)

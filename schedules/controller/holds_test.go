@@ -40,8 +40,8 @@ func TestResultOfAnEvent(t *testing.T) {
 		s.PlanRef, s.PlanSelector, s.Teardown.Cron = nil, &metav1.LabelSelector{}, "Mon-Thu 20:00, Fri-Sun 20:00"
 	})
 	w.must(w.c.Create(t.Context(), &v1beta1.Hold{
-		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, GenerateName: schedules.SnoozePrefix("dev")},
-		Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time("23:00"))), Reason: "release"},
+		Namespace: w.ns, GenerateName: schedules.SnoozePrefix("dev"),
+		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time("23:00"))), Reason: "release"},
 	}))
 	for _, step := range [][2]string{{"20:00", "2 started, 1 snoozed"}, {"20:10", "2 deleted, 1 snoozed"}, {"23:00", "1 started, 2 deleted"}, {"23:10", "3 deleted"}} {
 		w.at(step[0], s)
@@ -102,7 +102,7 @@ func TestHoldOfAllPlans(t *testing.T) {
 	for _, everywhere := range []bool{false, true} {
 		w := newWorld(t)
 		s := w.office(nil)
-		hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "stop"}, Spec: v1beta1.HoldSpec{Runs: v1beta1.HoldAutomatic, Reason: "the data center moves"}}
+		hold := &v1beta1.Hold{Namespace: w.ns, Name: "stop", Spec: v1beta1.HoldSpec{Runs: v1beta1.HoldAutomatic, Reason: "the data center moves"}}
 		if everywhere {
 			hold.Namespace, w.r.System = "refloat-system", "refloat-system"
 		}

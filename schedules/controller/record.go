@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -16,7 +15,7 @@ import (
 
 // cachedRecord returns the record of a plan's cluster, which must not be changed. It is empty if there is none yet.
 func (r *Reconciler) cachedRecord(ctx context.Context, plan *v1beta1.RecoveryPlan) (*v1beta1.ClusterRecord, error) {
-	record := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}}
+	record := &v1beta1.ClusterRecord{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}
 	err := r.Client.Get(ctx, client.ObjectKeyFromObject(record), record, client.UnsafeDisableDeepCopy)
 	if client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("read ClusterRecord %s: %w", plan.Spec.Cluster.Name, err)

@@ -94,7 +94,7 @@ func TestCalendarInConfigMap(t *testing.T) {
 	w.runs(1)
 	w.finish()
 
-	held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "holidays"}, Data: map[string]string{"it.ics": holiday(w.time("1 0:00"))}}
+	held := &corev1.ConfigMap{Namespace: w.ns, Name: "holidays", Data: map[string]string{"it.ics": holiday(w.time("1 0:00"))}}
 	w.must(w.c.Create(t.Context(), held))
 	w.at("1 20:00", s)
 	w.condition(s, "CalendarRead", metav1.ConditionTrue, "AsExpected", "")
@@ -141,8 +141,8 @@ func TestQueuedBehindARun(t *testing.T) {
 	w.at("20:00", s)
 	queued := w.runs(1)[0]
 	hand := &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "by-hand"},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild},
+		Namespace: w.ns, Name: "by-hand",
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild},
 	}
 	w.must(w.c.Create(t.Context(), hand))
 	now := metav1.NewMicroTime(w.clock.Now())
@@ -163,8 +163,8 @@ func TestBehindARun(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
 	run := &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "by-hand"},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild},
+		Namespace: w.ns, Name: "by-hand",
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild},
 	}
 	w.must(w.c.Create(t.Context(), run))
 	w.at("20:00", s)
@@ -302,10 +302,10 @@ func TestOnePlanFails(t *testing.T) {
 	// A run of another origin already has the name.
 	name := schedules.RunName(s.UID, "dev-0", schedules.Due{Operation: teardown, Nominal: cron.NominalOf(w.time("20:00"))}, 1)
 	w.must(w.c.Create(t.Context(), &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: name},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "another"}, Operation: v1beta1.OperationDrill},
+		Namespace: w.ns, Name: name,
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "another"}, Operation: v1beta1.OperationDrill},
 	}))
-	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "release"}}
+	hold := &v1beta1.Hold{Namespace: w.ns, Name: "release"}
 	hold.Spec = v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev-1"}, Until: new(metav1.NewTime(w.time("1 9:00"))), Reason: "release night"}
 	w.must(w.c.Create(t.Context(), hold))
 	w.clock.SetTime(w.time("20:00"))

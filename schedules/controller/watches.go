@@ -82,7 +82,7 @@ func gathered(cached client.Reader, of handler.MapFunc) handler.EventHandler {
 }
 
 func requestFor(namespace, name string) reconcile.Request {
-	return reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}}
+	return reconcile.Request{Namespace: namespace, Name: name}
 }
 
 func schedulesOfPlan(cached client.Reader) handler.MapFunc {

@@ -61,9 +61,9 @@ func naiveField(text string, low, high int, table []bool) (star bool) {
 	for _, item := range strings.Split(text, ",") {
 		step := 1
 		base := item
-		if i := strings.IndexByte(item, '/'); i >= 0 {
-			step, _ = strconv.Atoi(item[i+1:])
-			base = item[:i]
+		if before, after, ok := strings.Cut(item, "/"); ok {
+			step, _ = strconv.Atoi(after)
+			base = before
 		}
 		from, to := low, high
 		if base == "*" || base == "?" {

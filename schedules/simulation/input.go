@@ -167,7 +167,7 @@ func (in *Input) compile(object *v1beta1.RecoverySchedule, warn func(format stri
 		} else {
 			warn("warning: no plan matches schedule %s. Showing one example cluster", s.Name)
 		}
-		plans = append(plans, &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		plans = append(plans, &v1beta1.RecoveryPlan{Name: name})
 	}
 
 	// As in the controller, a rebuild starts early enough for the rounds and the plans that come after it.

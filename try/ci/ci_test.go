@@ -4,15 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/try"
 )
 
 func TestTextOfARepositoryIsEscaped(t *testing.T) {
-	found := &lint.Report{Findings: []lint.Finding{{Problem: manifests.Problem{
-		Rule: "r", Severity: lint.Note, Origin: manifests.Origin{File: "a,b:c"}, Message: "1%0A\n::error::|<img>", Fix: "Fix.",
-	}}}}
+	found := &lint.Report{Findings: []lint.Finding{{
+		Rule: "r", Severity: lint.Note, File: "a,b:c", Message: "1%0A\n::error::|<img>", Fix: "Fix."}}}
 	clusters := []*try.Cluster{try.Linted([]string{"a\n::error::"}, found, nil)}
 	var commands, summary strings.Builder
 	GitHub(&commands, clusters)

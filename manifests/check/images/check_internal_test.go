@@ -39,7 +39,7 @@ func TestADaemonSetForOtherNodesIsDispensable(t *testing.T) {
 		{"DaemonSet", "windows", []Platform{linux}, true}, {"DaemonSet", "windows", nil, true}, {"DaemonSet", "windows", []Platform{linux, windows}, false},
 		{"DaemonSet", "linux", nil, false}, {"Deployment", "windows", []Platform{linux}, false},
 	} {
-		w := wanted{Use: Use{pod: map[string]any{"os": map[string]any{"name": c.os}}}}
+		w := wanted{pod: map[string]any{"os": map[string]any{"name": c.os}}}
 		w.Object.Kind = c.kind
 		if w.place(c.nodes); (w.Dispensable != "") != c.want {
 			t.Errorf("%+v: %q", c, w.Dispensable)

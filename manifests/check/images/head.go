@@ -63,13 +63,13 @@ func askManifest(ctx context.Context, client remote.Client, q question) answer {
 		if err != nil {
 			return failed(errMalformed)
 		}
-		return answer{Result: Result{Status: Available, Digest: named.String()}}
+		return answer{Status: Available, Digest: named.String()}
 	}
 	variants, err := variantsIn(body, q.version)
 	if err != nil {
 		return failed(err)
 	}
-	return answer{Result: Result{Status: Available, Digest: digest.FromBytes(body).String()}, variants: variants}
+	return answer{Status: Available, Digest: digest.FromBytes(body).String(), variants: variants}
 }
 
 // variantsIn returns the platforms of an index; nil for a single manifest, which does not name its

@@ -134,15 +134,13 @@ func (q Query) locate(u Use, keys keyring) wanted {
 	if c, ok := q.Mirror(name.Name()); ok {
 		host, repository, _ := strings.Cut(c.Repository, "/")
 		w.mirror = &question{
-			server: server{
-				host:        host,
-				plainHTTP:   c.PlainHTTP,
-				mirror:      true,
-				ca:          string(c.CA),
-				certificate: string(c.Certificate),
-				key:         string(c.Key),
-			},
-			registry: origin.registry, repository: repository, version: origin.version,
+			host:        host,
+			plainHTTP:   c.PlainHTTP,
+			mirror:      true,
+			ca:          string(c.CA),
+			certificate: string(c.Certificate),
+			key:         string(c.Key),
+			registry:    origin.registry, repository: repository, version: origin.version,
 		}
 		w.mirror.credentials[0] = auth.Credential{Username: c.Username, Password: c.Password, AccessToken: c.Token}
 	}

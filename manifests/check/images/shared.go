@@ -92,7 +92,7 @@ func (r *Registries) answer(ctx context.Context, a *asker, q question, usable fu
 	if before != nil && usable(before) {
 		return *before
 	}
-	got := answer{Result: Result{Status: NoAnswer, Reason: outOfTime}}
+	got := answer{Status: NoAnswer, Reason: outOfTime}
 	if done, ok := r.slots.take(ctx, id, 1); ok {
 		defer done()
 		if since := r.kept(id); since != nil && since != before {
@@ -126,7 +126,7 @@ func (r *Registries) inTurn(ctx context.Context, a *asker, q question) answer {
 			return got
 		}
 	}
-	return answer{Result: Result{Status: NoAnswer, Reason: outOfTime}}
+	return answer{Status: NoAnswer, Reason: outOfTime}
 }
 
 func (r *Registries) kept(id [sha256.Size]byte) *answer {
@@ -140,7 +140,7 @@ func (r *Registries) unlessPaused(ctx context.Context, a *asker, q question) ans
 	account := question{server: q.server, credentials: q.credentials}.id()
 	value, _ := r.pauses.Get(account)
 	if until, ok := value.(time.Time); ok && r.now().Before(until) {
-		return answer{Result: Result{Status: NoAnswer, Reason: rateLimited}}
+		return answer{Status: NoAnswer, Reason: rateLimited}
 	}
 	if silence := a.silence.Load(); silence != nil {
 		return answer{Result: *silence} // without a request, so it starts no pause

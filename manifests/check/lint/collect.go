@@ -88,10 +88,9 @@ type cause struct {
 func (f finding) about(items []*item) Finding {
 	r := rule(f.rule)
 	first := items[0].ID.String()
-	out := Finding{Why: cmp.Or(f.why, r.Why), Limit: f.limit, Problem: manifests.Problem{
+	out := Finding{Why: cmp.Or(f.why, r.Why), Limit: f.limit,
 		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].ID, Origin: items[0].Origin,
-		Subject: f.subject, Fix: cmp.Or(f.fix, r.Fix), Missing: f.missing,
-	}}
+		Subject: f.subject, Fix: cmp.Or(f.fix, r.Fix), Missing: f.missing}
 	if f.rule == manifests.InvalidObject && envsubst.HasPlaceholder(items[0].Raw) {
 		out.Severity = out.Severity.Lowered()
 		f.message += "; the cause may be a variable, whose value is unknown here"
@@ -117,7 +116,7 @@ func (f finding) about(items []*item) Finding {
 // withoutObject returns a finding about a place, with the severity and the advice of its rule.
 func withoutObject(name string, at manifests.Origin, message string) Finding {
 	r := rule(name)
-	return Finding{Problem: manifests.Problem{Rule: name, Severity: r.Severity, Origin: at, Message: message, Fix: r.Fix}, Why: r.Why}
+	return Finding{Rule: name, Severity: r.Severity, Origin: at, Message: message, Fix: r.Fix, Why: r.Why}
 }
 
 // ignores reports whether the annotation of the object suppresses a rule.

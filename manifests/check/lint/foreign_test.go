@@ -10,7 +10,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/order"
-	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 )
@@ -54,7 +53,7 @@ type repository struct {
 }
 
 func (r repository) options() gitops.Options {
-	o := gitops.Options{Options: render.Options{Offline: true}, Repository: source.Repository{URLs: r.want["url"]}}
+	o := gitops.Options{Offline: true, Repository: source.Repository{URLs: r.want["url"]}}
 	for _, secret := range r.want["bootstrapSecret"] {
 		namespace, name, _ := strings.Cut(secret, "/")
 		o.BootstrapSecrets = append(o.BootstrapSecrets, gitops.BootstrapSecret{Kind: "Secret", Namespace: namespace, Name: name})

@@ -90,7 +90,7 @@ func Run(in Input) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &checker{state: newState(in), findings: findings{private: in.Private}, in: in, release: release}
+	c := &checker{state: newState(in), private: in.Private, in: in, release: release}
 	c.imageUses = images.List(images.Input{Objects: in.Objects, Units: in.Units, OpaqueSecrets: in.OpaqueSecrets})
 	for _, check := range checks {
 		check(c)

@@ -138,7 +138,7 @@ func reportCycle(c *checker, steps []order.CycleStep) {
 		path = append(path, fmt.Sprintf("%s (%s)", s.Name(), s.Reason))
 	}
 	if at == nil { // a cycle of units
-		at = &item{Object: manifests.Object{Origin: steps[0].Origin}}
+		at = &item{Origin: steps[0].Origin}
 	}
 	c.report(at, finding{rule: "dependency-cycle", message: "these wait for each other: " + strings.Join(path, " → ")})
 }

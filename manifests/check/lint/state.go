@@ -213,5 +213,5 @@ func (s *state) createdBy(namespace string) []*item {
 
 // itemOf returns the object with a problem. One that a generator makes is not in the index.
 func (s *state) itemOf(p manifests.Problem) *item {
-	return cmp.Or(s.Get(p.Object), &item{ID: p.Object, Object: manifests.Object{Origin: p.Origin}})
+	return cmp.Or(s.Get(p.Object), &item{ID: p.Object, Origin: p.Origin})
 }

@@ -32,8 +32,7 @@ func judge(err error, kind schema.GroupKind, hidden *redact.Texts) verdict {
 	case err == nil, apierrors.IsAlreadyExists(err):
 		return verdict{} // the API server checks the name last
 	case !errors.As(err, &status):
-		var invalid *cluster.InvalidNameError
-		if errors.As(err, &invalid) {
+		if invalid, ok := errors.AsType[*cluster.InvalidNameError](err); ok {
 			return verdict{refusal: invalid.Error()}
 		}
 		return verdict{gap: errSilent.Error(), passing: true}

@@ -10,7 +10,6 @@ import (
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/applyconfigurations"
 	"k8s.io/client-go/kubernetes/scheme"
@@ -32,7 +31,7 @@ const typePrefix = "io.k8s.api"
 // clientTypes are the schemas of builtin.Release. Parsing is slow, so it is done once and only when needed.
 var clientTypes = sync.OnceValue(func() []merge.TypeDef {
 	// client-go gives its schemas away only with a value.
-	sample := &corev1.Namespace{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"}}
+	sample := &corev1.Namespace{APIVersion: "v1", Kind: "Namespace"}
 	value, err := applyconfigurations.NewTypeConverter(scheme.Scheme).ObjectToTyped(sample)
 	if err != nil {
 		return nil // no kind has a schema then, which the tests notice
@@ -61,7 +60,7 @@ func schemaOf(minor int) *merge.Schema {
 			name := *typeRef(f[0]).NamedType
 			at := slices.IndexFunc(types, func(t merge.TypeDef) bool { return t.Name == name })
 			if at < 0 {
-				at, types = len(types), append(types, merge.TypeDef{Name: name, Atom: merge.Atom{Map: &merge.Map{}}})
+				at, types = len(types), append(types, merge.TypeDef{Name: name, Map: &merge.Map{}})
 			}
 			old := types[at].Map
 			fields := slices.DeleteFunc(slices.Clone(old.Fields), func(field merge.StructField) bool { return field.Name == f[1] })

@@ -164,9 +164,9 @@ func imageOf(text string) map[string]any {
 		entry["digest"] = digest
 	}
 	// A colon before a slash belongs to the port of the registry.
-	if i := strings.LastIndexByte(target, ':'); i > strings.LastIndexByte(target, '/') {
-		entry["newTag"] = target[i+1:]
-		target = target[:i]
+	if repository, tag, found := strings.CutLast(target, ":"); found && !strings.Contains(tag, "/") {
+		entry["newTag"] = tag
+		target = repository
 	}
 	if !renamed {
 		name = target

@@ -117,8 +117,7 @@ func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, i
 	}
 	got, err := e.Sources.Layer(ctx, ref)
 	if err != nil {
-		var skipped *manifests.SkippedError
-		if errors.As(err, &skipped) {
+		if skipped, ok := errors.AsType[*manifests.SkippedError](err); ok {
 			return nil, &manifests.SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
 		}
 		return nil, r.faultf(field, "names %s, which cannot be pulled: %w", id, err)

@@ -107,15 +107,13 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 		return nil, r.unsupportedf("", "Helm charts are not rendered here")
 	}
 	request := ChartRequest{
-		Request: helm.Request{
-			Unit: r.unit, ReleaseName: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),
-			Flux: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3, NoDurations: r.NoDurations,
-			IncludeCRDs: spec.Install.CRDs != "Skip", SkipSchemaValidation: spec.Install.DisableSchemaValidation,
-			APIVersions: helm.APIVersionsOf(r.state.OtherCRDs(r.unit)),
-		},
-		NoHooks:    spec.Install.DisableHooks,
-		Scopes:     render.DefinedScopes(r.state.List(index.CRD)),
-		Unrendered: e.outline != nil,
+		Unit: r.unit, ReleaseName: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),
+		Flux: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3, NoDurations: r.NoDurations,
+		IncludeCRDs: spec.Install.CRDs != "Skip", SkipSchemaValidation: spec.Install.DisableSchemaValidation,
+		APIVersions: helm.APIVersionsOf(r.state.OtherCRDs(r.unit)),
+		NoHooks:     spec.Install.DisableHooks,
+		Scopes:      render.DefinedScopes(r.state.List(index.CRD)),
+		Unrendered:  e.outline != nil,
 	}
 	if spec.PostRenderStrategy == "" && r.RawHooks {
 		request.Flux = helm.NoHooks

@@ -11,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -169,7 +168,7 @@ func (in Inspector) events(ctx context.Context, pod *corev1.Pod) []corev1.Event 
 }
 
 func core(resource string) cluster.Resource {
-	return cluster.Resource{GroupVersionResource: schema.GroupVersionResource{Version: "v1", Resource: resource}, Namespaced: true}
+	return cluster.Resource{Version: "v1", Resource: resource, Namespaced: true}
 }
 
 func list[T any](ctx context.Context, c Client, resource, namespace string, o metav1.ListOptions) ([]T, error) {

@@ -259,8 +259,8 @@ func (c container) notPulled(w *corev1.ContainerStateWaiting) trouble {
 //
 // Foreign text: the error is that of containerd.
 func afterQuotes(message string) string {
-	if at := strings.LastIndex(message, `": `); at >= 0 {
-		return message[at+3:]
+	if _, after, found := strings.CutLast(message, `": `); found {
+		return after
 	}
 	return message
 }

@@ -155,8 +155,7 @@ func (j *job) documents(file, text string, result *Result) ([]manifests.Object, 
 		LastKeyWins: true, GeneratedNames: j.Hooks == HooksOfSync,
 		ForArgoCD: j.Command, PostRendered: j.Flux != "" || j.Unplaced, RawHooks: j.Flux == NoHooks,
 	})
-	var fault *manifests.Problem
-	if errors.As(err, &fault) {
+	if fault, ok := errors.AsType[*manifests.Problem](err); ok {
 		message := fault.Message
 		if fault.Line > 0 {
 			message = fmt.Sprintf("line %d of its output %s", fault.Line, message)

@@ -119,8 +119,7 @@ func TestSchemaNamesChartAndField(t *testing.T) {
 			req := request(chartOf(t, fixture(t, "strict")))
 			req.Values = test.values
 			_, err := new(Engine).Render(t.Context(), req)
-			var fault *ValuesError
-			if !errors.As(err, &fault) {
+			if _, ok := errors.AsType[*ValuesError](err); !ok {
 				t.Fatalf("got %v", err)
 			}
 			contains(t, err.Error(), append(test.want, "chart strict 0.1.0 does not accept the values")...)
@@ -211,7 +210,7 @@ func TestLimitsEndARendering(t *testing.T) {
 
 // A rendering whose child process was killed or got no CPU time is worth a retry.
 func TestLostChildIsTemporary(t *testing.T) {
-	j := &job{Request: Request{Chart: &chart.Chart{Name: "web"}}}
+	j := &job{Chart: &chart.Chart{Name: "web"}}
 	if err := j.stopped(subprocess.ErrUnavailable); !Temporary(err) || errors.Is(err, chart.ErrLimit) {
 		t.Errorf("got %v", err)
 	}

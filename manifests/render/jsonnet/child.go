@@ -141,7 +141,7 @@ func (t task) located(name string, err error) *manifests.Problem {
 		at := static.Loc()
 		message, places = strings.TrimSpace(strings.TrimPrefix(message, at.String())), append(places, at)
 	}
-	f := &manifests.Problem{Origin: manifests.Origin{File: name}, Message: "cannot be evaluated: " + text.Line(message, longest)}
+	f := &manifests.Problem{File: name, Message: "cannot be evaluated: " + text.Line(message, longest)}
 	for _, at := range places {
 		if _, ours := t.Files[at.FileName]; ours && at.Begin.Line > 0 {
 			f.File, f.Line = at.FileName, at.Begin.Line

@@ -62,7 +62,7 @@ func Evaluate(ctx context.Context, files fs.FS, names []string, o Options) (map[
 	c := &collector{
 		canceled: ctx.Err,
 		files:    files,
-		task:     task{Options: o, Names: names, Imports: map[request]found{}, Files: map[string][]byte{}},
+		Options:  o, Names: names, Imports: map[request]found{}, Files: map[string][]byte{},
 	}
 	for _, name := range names {
 		c.add(request{".", name})
@@ -92,7 +92,7 @@ func Evaluate(ctx context.Context, files fs.FS, names []string, o Options) (map[
 
 // stopped returns the error for an evaluation that did not finish.
 func stopped(names []string, limits subprocess.Limits, cause error) error {
-	fault := &manifests.Problem{Origin: manifests.Origin{File: names[0]}, Err: cause}
+	fault := &manifests.Problem{File: names[0], Err: cause}
 	if len(names) > 1 {
 		fault.Message = "together with the other Jsonnet files of its directory, it "
 	}

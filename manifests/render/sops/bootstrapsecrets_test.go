@@ -77,8 +77,8 @@ func TestClusterPathIsDecrypted(t *testing.T) {
 		for file, content := range test.files {
 			files["capi/"+file] = &fstest.MapFile{Data: []byte(content)}
 		}
-		o := gitops.Options{BootstrapSecrets: test.keys}
-		o.Variables = map[string]string{"CLUSTER_NAME": "dev"}
+		o := gitops.Options{BootstrapSecrets: test.keys,
+			Variables: map[string]string{"CLUSTER_NAME": "dev"}}
 		result, err := gitops.RenderDirectory(t.Context(), &git.Snapshot{FS: files}, "capi", "dev", o)
 		got := fmt.Sprint(err)
 		if err == nil {

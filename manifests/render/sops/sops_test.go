@@ -256,8 +256,7 @@ func TestFile(t *testing.T) {
 			}
 			_, _, err = agePerson(t).keys(t).File(d.name, []byte(sealed))
 			quiet(t, err, a)
-			var missing *sops.MissingKeyError
-			if !errors.As(err, &missing) {
+			if _, ok := errors.AsType[*sops.MissingKeyError](err); !ok {
 				t.Errorf("wrong key: %v", err)
 			}
 		})

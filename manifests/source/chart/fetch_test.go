@@ -120,8 +120,7 @@ func TestWrongDigestInTheIndex(t *testing.T) {
 	addVersions(s, "1.0.0")
 	s.LieAboutDigests()
 	_, err := (&Fetcher{CacheDir: t.TempDir()}).Fetch(t.Context(), Ref{Repository: s.Repository(), Name: "demo"})
-	var digest *DigestError
-	if !errors.As(err, &digest) {
+	if _, ok := errors.AsType[*DigestError](err); !ok {
 		t.Fatalf("got %v", err)
 	}
 }

@@ -67,8 +67,7 @@ func (r *remote) scrub(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		err = fmt.Errorf("repository %s: %w", r.display, context.Cause(ctx))
 	}
-	var unreachable *manifests.UnreachableError
-	if errors.As(err, &unreachable) {
+	if unreachable, ok := errors.AsType[*manifests.UnreachableError](err); ok {
 		clean := &manifests.UnreachableError{URL: unreachable.URL, Reason: r.clean(unreachable.Reason), Why: unreachable.Why}
 		if message := err.Error(); message != unreachable.Error() { // it contains more, such as the name of a submodule
 			return &scrubbedError{message: r.clean(message), kind: clean}

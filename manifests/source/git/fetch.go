@@ -231,8 +231,7 @@ func combined(url string, failures []error) error {
 	var final *scrubbedError
 	for i, err := range failures {
 		texts[i] = err.Error()
-		var one *manifests.UnreachableError
-		if errors.As(err, &one) {
+		if one, ok := errors.AsType[*manifests.UnreachableError](err); ok {
 			texts[i] = one.URL + ": " + one.Reason
 			if !one.Silent() {
 				all.Why = one.Why

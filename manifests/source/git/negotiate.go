@@ -155,8 +155,7 @@ func offers(adv *packp.AdvRefs, commit plumbing.Hash) bool {
 //
 // Foreign text: git upload-pack says so only in words.
 func refused(err error) bool {
-	var line *pktline.ErrorLine
-	if errors.As(err, &line) {
+	if _, ok := errors.AsType[*pktline.ErrorLine](err); ok {
 		return true
 	}
 	message := err.Error()

@@ -166,8 +166,7 @@ func (v *verifier) check(got fetched, url string) ([]Signature, error) {
 }
 
 func at(url string, err error) error {
-	var failed *SignatureError
-	if errors.As(err, &failed) {
+	if failed, ok := errors.AsType[*SignatureError](err); ok {
 		failed.URL = url
 		return failed
 	}
@@ -271,8 +270,7 @@ func (v *verifier) verify(signed, object string, payload, signature []byte, when
 		return result, nil
 	}
 	failed := &SignatureError{Object: object, Problem: Invalid, Key: result.Key, Detail: printable(err.Error())}
-	var notAllowed *notAllowedError
-	if errors.As(err, &notAllowed) {
+	if notAllowed, ok := errors.AsType[*notAllowedError](err); ok {
 		failed.Problem, failed.Key, failed.Detail = NotAllowed, cmp.Or(notAllowed.key, "an unknown key"), notAllowed.detail
 	}
 	return result, failed

@@ -105,8 +105,7 @@ func (r *remote) sshConfig(address string) (*ssh.ClientConfig, error) {
 
 func parseIdentity(auth Auth) (ssh.Signer, error) {
 	signer, err := ssh.ParsePrivateKey(auth.SSHIdentity)
-	var encrypted *ssh.PassphraseMissingError
-	if errors.As(err, &encrypted) {
+	if _, ok := errors.AsType[*ssh.PassphraseMissingError](err); ok {
 		if auth.Password == "" {
 			return nil, denied("the ssh identity is encrypted: set its password")
 		}

@@ -101,8 +101,8 @@ func (f *fetch) module(ctx context.Context, m module, all *modules) error {
 // each remote of the parent. An absolute URL is the only remote.
 func (f *fetch) child(m module) (*fetch, error) {
 	c := &fetch{
-		Options: Options{CacheDir: f.CacheDir, Inputs: f.Inputs, Submodules: true, Limits: f.Limits, Now: f.Now},
-		want:    target{commit: m.commit}, budget: f.budget,
+		CacheDir: f.CacheDir, Inputs: f.Inputs, Submodules: true, Limits: f.Limits, Now: f.Now,
+		want: target{commit: m.commit}, budget: f.budget,
 		above: append(slices.Clone(f.above), f.main().identity),
 	}
 	if relative(m.url) {

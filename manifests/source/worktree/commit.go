@@ -31,7 +31,7 @@ const (
 // Its only commit has the files that "git add --all" would add, those of submodules, and the extra
 // files at the top.
 func (t *Tree) Commit(ctx context.Context, to string, extra map[string]string, now time.Time) error {
-	repo, err := git.PlainInitWithOptions(to, &git.PlainInitOptions{Bare: true, InitOptions: git.InitOptions{DefaultBranch: t.branch()}})
+	repo, err := git.PlainInitWithOptions(to, &git.PlainInitOptions{Bare: true, DefaultBranch: t.branch()})
 	if err != nil {
 		return err
 	}

@@ -29,7 +29,7 @@ func TestOnlyOwnSuspensionsAreResumed(t *testing.T) {
 
 func TestApplies(t *testing.T) {
 	cluster := &metav1.PartialObjectMetadata{
-		TypeMeta: metav1.TypeMeta{APIVersion: "cluster.x-k8s.io/v1beta2", Kind: "Cluster"}, ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"},
+		APIVersion: "cluster.x-k8s.io/v1beta2", Kind: "Cluster", Namespace: "fleet", Name: "dev",
 	}
 	for owner, want := range map[string]bool{
 		"{kind: Kustomization, status: {inventory: {entries: [{id: fleet_dev_cluster.x-k8s.io_Cluster}]}}}":                 true,

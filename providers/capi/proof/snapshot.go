@@ -103,9 +103,8 @@ func (s *snapshot) named(kind, name string) *Object {
 // ObjectOf returns an object with its spec.
 func ObjectOf(u *unstructured.Unstructured) *Object {
 	spec := nested.Map(u.Object, "spec")
-	return &Object{Kind: u.GroupVersionKind().GroupKind(), Spec: spec, references: template.ReferencesIn(spec), ObjectMeta: metav1.ObjectMeta{
+	return &Object{Kind: u.GroupVersionKind().GroupKind(), Spec: spec, references: template.ReferencesIn(spec),
 		Namespace: u.GetNamespace(), Name: u.GetName(), UID: u.GetUID(), ResourceVersion: u.GetResourceVersion(),
 		CreationTimestamp: u.GetCreationTimestamp(), DeletionTimestamp: u.GetDeletionTimestamp(),
-		Labels: u.GetLabels(), Annotations: u.GetAnnotations(), OwnerReferences: u.GetOwnerReferences(),
-	}}
+		Labels: u.GetLabels(), Annotations: u.GetAnnotations(), OwnerReferences: u.GetOwnerReferences()}
 }

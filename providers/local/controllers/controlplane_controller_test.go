@@ -265,9 +265,9 @@ func TestControlPlaneRefusesForeignState(t *testing.T) {
 
 func TestControlPlaneDeletion(t *testing.T) {
 	b := newBench(t, cluster(), localControlPlane(), placedCluster(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "one-proxy"}, // written by a user, so it must not be deleted
-		Type:       corev1.SecretTypeTLS,
-		Data:       proxyPair(t),
+		Namespace: namespace, Name: "one-proxy", // written by a user, so it must not be deleted
+		Type: corev1.SecretTypeTLS,
+		Data: proxyPair(t),
 	})
 	b.planes.seen = fleet.Observation{Phase: fleet.Running, Problem: errBroken} // a dead API server
 	b.settle(b.controlPlanes)

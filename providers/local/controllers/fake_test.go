@@ -189,7 +189,7 @@ func (b *bench) exists(o client.Object) bool {
 
 func cluster() *clusterv1.Cluster {
 	return &clusterv1.Cluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: "cluster-uid"},
+		Namespace: namespace, Name: name, UID: "cluster-uid",
 		Spec: clusterv1.ClusterSpec{
 			InfrastructureRef: clusterv1.ContractVersionedObjectReference{
 				APIGroup: localClusterKind.Group, Kind: localClusterKind.Kind, Name: name,

@@ -195,13 +195,11 @@ func (s *clusterSecrets) get(ctx context.Context, purpose secret.Purpose) (*core
 
 func (s *clusterSecrets) make(purpose secret.Purpose, data map[string][]byte) *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:       s.key.Namespace,
-			Name:            secret.Name(s.key.Name, purpose),
-			Labels:          map[string]string{clusterv1.ClusterNameLabel: s.key.Name},
-			OwnerReferences: []metav1.OwnerReference{s.owner},
-		},
-		Type: clusterv1.ClusterSecretType,
-		Data: data,
+		Namespace:       s.key.Namespace,
+		Name:            secret.Name(s.key.Name, purpose),
+		Labels:          map[string]string{clusterv1.ClusterNameLabel: s.key.Name},
+		OwnerReferences: []metav1.OwnerReference{s.owner},
+		Type:            clusterv1.ClusterSecretType,
+		Data:            data,
 	}
 }

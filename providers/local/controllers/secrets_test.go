@@ -102,9 +102,9 @@ func TestSecretWithAnotherController(t *testing.T) {
 
 func TestInvalidCASecret(t *testing.T) {
 	b := newBench(t, cluster(), localControlPlane(), placedCluster(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "one-ca"},
-		Type:       clusterv1.ClusterSecretType,
-		Data:       map[string][]byte{"tls.crt": []byte("only a certificate")},
+		Namespace: namespace, Name: "one-ca",
+		Type: clusterv1.ClusterSecretType,
+		Data: map[string][]byte{"tls.crt": []byte("only a certificate")},
 	})
 	var err error
 	for range 3 { // the first calls set the finalizer and the Paused condition

@@ -98,10 +98,8 @@ func AdminConfig(a *Authorities, e Endpoint, now time.Time) (*rest.Config, error
 		return nil, err
 	}
 	return &rest.Config{
-		Host: e.String(),
-		TLSClientConfig: rest.TLSClientConfig{
-			CAData: a.CA.Cert, CertData: pair.Cert, KeyData: pair.Key,
-		},
+		Host:   e.String(),
+		CAData: a.CA.Cert, CertData: pair.Cert, KeyData: pair.Key,
 		QPS: -1,
 	}, nil
 }

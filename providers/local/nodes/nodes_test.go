@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
 )
@@ -58,7 +57,7 @@ func TestMissingProgramsAreNamed(t *testing.T) {
 func TestAssignSlots(t *testing.T) {
 	var nodes []*corev1.Node
 	for _, n := range [][2]string{{"a", ""}, {"b", "10.244.1.0/24"}, {"c", ""}, {"d", "10.244.3.0/24"}, {"foreign", "10.0.0.0/8"}} {
-		nodes = append(nodes, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: n[0]}, Spec: corev1.NodeSpec{PodCIDR: n[1]}})
+		nodes = append(nodes, &corev1.Node{Name: n[0], Spec: corev1.NodeSpec{PodCIDR: n[1]}})
 	}
 	if got, want := assignSlots(nodes), (map[string]slot{"a": 2, "b": 1, "c": 4, "d": 3}); !maps.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)

@@ -93,7 +93,7 @@ func TestExpiriesAreMetrics(t *testing.T) {
 		}
 		return all
 	}
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev"}
 	for _, subject := range []string{"the old CA", "the new CA"} {
 		plan.Status.Check = &v1beta1.CheckStatus{Expiries: []v1beta1.Expiry{
 			{Subject: subject, At: metav1.Unix(100, 0), Blocks: true}, {Subject: subject, At: metav1.Unix(200, 0), Blocks: true},

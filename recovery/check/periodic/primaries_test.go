@@ -4,7 +4,6 @@ import (
 	"context"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -23,7 +22,7 @@ func (a allPlans) List(_ context.Context, list client.ObjectList, _ ...client.Li
 
 func TestStandbyWakesOnlyItsPrimary(t *testing.T) {
 	plan := func(name string, active *v1beta1.ActiveStatus) v1beta1.RecoveryPlan {
-		return v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: v1beta1.RecoveryPlanStatus{Active: active}}
+		return v1beta1.RecoveryPlan{Name: name, Status: v1beta1.RecoveryPlanStatus{Active: active}}
 	}
 	standby := plan("renamed", nil)
 	standby.Spec.Cluster.Name = "spare"
@@ -39,8 +38,8 @@ func TestStandbyWakesOnlyItsPrimary(t *testing.T) {
 func TestDeletedPrimaryWakesThePlanWithItsNewName(t *testing.T) {
 	plan := func(name, cluster string) v1beta1.RecoveryPlan {
 		return v1beta1.RecoveryPlan{
-			ObjectMeta: metav1.ObjectMeta{Name: name},
-			Spec:       v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}},
+			Name: name,
+			Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}},
 		}
 	}
 	deleted := plan("old", "prod")

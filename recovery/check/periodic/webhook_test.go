@@ -53,7 +53,7 @@ func TestWhichAnswersAnEvaluationAccepts(t *testing.T) {
 		plan.Annotations = map[string]string{keys.AnnotationCheck: test.asked}
 		plan.Status.Check = &v1beta1.CheckStatus{CheckedAt: new(metav1.NewTime(at(100)))}
 		n.changed(client.ObjectKeyFromObject(plan), test.changed)
-		other := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "other"}}
+		other := &v1beta1.RecoveryPlan{Name: "other"}
 		other.Spec.Source.Ref.Branch = test.branch
 		n.changed(client.ObjectKeyFromObject(other), test.other)
 		n.since(other, test.other)

@@ -18,7 +18,7 @@ func every(d time.Duration) func(*v1beta1.RecoveryPlan) {
 }
 
 func planAt(change ...func(*v1beta1.RecoveryPlan)) *v1beta1.RecoveryPlan {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Generation: 1, UID: "u", CreationTimestamp: metav1.NewTime(t0)}}
+	plan := &v1beta1.RecoveryPlan{Generation: 1, UID: "u", CreationTimestamp: metav1.NewTime(t0)}
 	for _, c := range change {
 		c(plan)
 	}

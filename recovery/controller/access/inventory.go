@@ -7,7 +7,6 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -31,7 +30,7 @@ func (a *Access) FactsOf(namespace, cluster string) Facts { return Facts{a, name
 
 // read returns the ConfigMap. It is empty if there is none yet.
 func (f Facts) read(ctx context.Context) (*corev1.ConfigMap, error) {
-	held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: recovery.InventoryName(f.cluster)}}
+	held := &corev1.ConfigMap{Namespace: f.namespace, Name: recovery.InventoryName(f.cluster)}
 	if err := f.access.Reader.Get(ctx, client.ObjectKeyFromObject(held), held); client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("read ConfigMap %s/%s: %w", f.namespace, held.Name, err)
 	}

@@ -6,7 +6,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -77,7 +76,7 @@ func (a *Access) CreatorOf(ctx context.Context, run *v1beta1.RecoveryRun, system
 
 // ReadClusterRecord is like ClusterRecord, but returns the whole object.
 func (a *Access) ReadClusterRecord(ctx context.Context, namespace, cluster string) (*v1beta1.ClusterRecord, error) {
-	record := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster}}
+	record := &v1beta1.ClusterRecord{Namespace: namespace, Name: cluster}
 	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(record), record); client.IgnoreNotFound(err) != nil {
 		return record, RecordError{fmt.Errorf("read ClusterRecord %s/%s: %w", namespace, cluster, err)}
 	}

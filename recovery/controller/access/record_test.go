@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -20,7 +19,7 @@ func TestOnlyTheSpecConflicts(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, holder := range []string{"mine", "other"} {
-		record := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+		record := &v1beta1.ClusterRecord{Namespace: "fleet", Name: "dev"}
 		c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(record).WithStatusSubresource(record).Build()
 		a := &Access{Client: c, Reader: c}
 		err := a.ChangeClusterRecord(t.Context(), "fleet", "dev", func(spec *v1beta1.ClusterRecordSpec) error {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -184,9 +183,9 @@ func (a *Access) SecretsOfPlan(ctx context.Context, scope recovery.Scope) (secre
 			continue
 		}
 		secrets = append(secrets, corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Name: name, Labels: found.Labels},
-			Type:       found.Type,
-			Data:       found.Data,
+			Name: name, Labels: found.Labels,
+			Type: found.Type,
+			Data: found.Data,
 		})
 	}
 	return secrets, nil

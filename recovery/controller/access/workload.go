@@ -75,7 +75,7 @@ func (a *Access) Reach(
 func ConnectAnyway(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) (*rest.Config, error) {
 	config, err := clusters.Workloads().Connect(ctx, obs.Incarnation)
 	if LacksKubeconfig(err) && obs.Initialized && obs.Endpoint != "" {
-		return &rest.Config{Host: "https://" + obs.Endpoint, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}, nil
+		return &rest.Config{Host: "https://" + obs.Endpoint, Insecure: true}, nil
 	}
 	return config, err
 }

@@ -75,7 +75,7 @@ func TestOnlyThePinnedClusterGetsALease(t *testing.T) {
 	if err := errors.Join(err, m.Settle(ctx)); err != nil {
 		t.Fatal(err)
 	}
-	cluster := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: inc.Namespace, Name: inc.Name, UID: inc.UID}}
+	cluster := &metav1.PartialObjectMetadata{Namespace: inc.Namespace, Name: inc.Name, UID: inc.UID}
 	if c, err := r.connect(ctx, cluster); c != nil || err != nil {
 		t.Errorf("before a run has identified the cluster: connection %v, error %v", c, err)
 	}

@@ -21,7 +21,7 @@ func TestRecoveryTimeOfAPlan(t *testing.T) {
 	if err := v1beta1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev"}
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(plan).WithStatusSubresource(plan).Build()
 	start := time.Date(2026, 11, 30, 7, 0, 0, 0, time.UTC)
 	end := recovery.Micro(start.Add(time.Hour))

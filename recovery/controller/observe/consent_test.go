@@ -22,7 +22,7 @@ func TestStaleScheduleDecidesNothing(t *testing.T) {
 	}
 	type change func(*v1beta1.RecoverySchedule)
 	holding := func(edit change) client.Client {
-		s := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "nightly", UID: "first", Generation: 1}}
+		s := &v1beta1.RecoverySchedule{Name: "nightly", UID: "first", Generation: 1}
 		s.Spec.PlanRef = &v1beta1.PlanReference{Name: "dev"}
 		edit(s)
 		return fake.NewClientBuilder().WithScheme(scheme).WithObjects(s).Build()
@@ -46,7 +46,7 @@ func TestStaleScheduleDecidesNothing(t *testing.T) {
 		"created again":               {cached: same, live: func(s *v1beta1.RecoverySchedule) { s.UID = "second" }, want: "was deleted"},
 	} {
 		r := &Observer{Access: &access.Access{Client: holding(test.cached), Reader: holding(test.live)}}
-		o := &recovery.Observation{Run: &v1beta1.RecoveryRun{}, Plan: &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "dev"}}, Behind: test.behind}
+		o := &recovery.Observation{Run: &v1beta1.RecoveryRun{}, Plan: &v1beta1.RecoveryPlan{Name: "dev"}, Behind: test.behind}
 		o.Run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "nightly", UID: "first"}
 		schedule, err := r.scheduleOf(t.Context(), o)
 		if got := schedules.Unwanted(o.Run.Spec.Schedule, schedule, o.Plan); err != nil || got != test.want {

@@ -37,12 +37,10 @@ func (r *Renderer) Freeze(ctx context.Context, o recovery.Observation, releases 
 			len(raw)>>10, pack.Most>>10)
 	}
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:       o.Run.Namespace,
-			Name:            recovery.FrozenName(o.Run, o.Claimed),
-			OwnerReferences: []metav1.OwnerReference{access.OwnedByRun(o.Run)},
-		},
-		Data: map[string][]byte{frozenKey: raw},
+		Namespace:       o.Run.Namespace,
+		Name:            recovery.FrozenName(o.Run, o.Claimed),
+		OwnerReferences: []metav1.OwnerReference{access.OwnedByRun(o.Run)},
+		Data:            map[string][]byte{frozenKey: raw},
 	}
 	err = r.Clusters.Client.Create(ctx, secret)
 	if apierrors.IsAlreadyExists(err) {

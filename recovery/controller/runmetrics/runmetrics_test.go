@@ -31,7 +31,7 @@ func (c cached) List(_ context.Context, list client.ObjectList, _ ...client.List
 
 func TestAwaitingApproval(t *testing.T) {
 	run := func(name string, approval *v1beta1.ApprovalRecord) v1beta1.RecoveryRun {
-		r := v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
+		r := v1beta1.RecoveryRun{Namespace: "fleet", Name: name}
 		r.Spec.PlanRef.Name, r.Status.Approval = "prod", approval
 		r.Spec.Proposal = &v1beta1.Proposal{Name: "watch"}
 		return r

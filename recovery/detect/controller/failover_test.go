@@ -209,7 +209,7 @@ func TestHoldOfAllNamespaces(t *testing.T) {
 	inMemory(t, func(t *testing.T, w *world) {
 		w.options.System = "refloat-system"
 		p := w.healthyPolicy(nil)
-		hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.options.System, Name: "stop"}}
+		hold := &v1beta1.Hold{Namespace: w.options.System, Name: "stop"}
 		hold.Spec.Reason = "the data center moves"
 		w.must(w.c.Create(t.Context(), hold))
 		w.until(p, "stopped", has(v1beta1.ConditionArmed, "Held"))

@@ -36,10 +36,10 @@ func TestInTheWay(t *testing.T) {
 		"a drill":           {operation: v1beta1.OperationDrill},
 	} {
 		t.Run(name, func(t *testing.T) {
-			policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{UID: "policy-uid"}}
+			policy := &v1beta1.FailoverPolicy{UID: "policy-uid"}
 			policy.Spec.PlanRef.Name = "plan"
 			policy.Status.Outages = []v1beta1.Outage{{ClusterUID: "dead", Since: since, Run: c.recorded}}
-			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}}
+			run := &v1beta1.RecoveryRun{Name: "run"}
 			run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: c.operation, Proposal: c.proposal}
 			if got := inTheWay(policy, run); got != c.want {
 				t.Errorf("in the way: %t", got)

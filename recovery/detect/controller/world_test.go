@@ -235,7 +235,7 @@ func (w *world) Observe(_ context.Context, namespace, name string) (capi.Observa
 		return capi.Observation{}, nil
 	}
 	return capi.Observation{
-		Incarnation: capi.Incarnation{Namespace: namespace, Name: name, UID: types.UID("uid-" + name)},
+		Namespace: namespace, Name: name, UID: types.UID("uid-" + name),
 		Exists:      true,
 		Initialized: true,
 		Endpoint:    closedPort,

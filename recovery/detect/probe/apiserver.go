@@ -217,8 +217,8 @@ func (a *APIServer) keepLease(ctx context.Context) error {
 		return err
 	}
 	lease := &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Name: capi.ProbeLease, Labels: map[string]string{keys.LabelAccess: "true"}},
-		Spec:       coordinationv1.LeaseSpec{RenewTime: renewed, HolderIdentity: new(leaseHolder)},
+		Name: capi.ProbeLease, Labels: map[string]string{keys.LabelAccess: "true"},
+		Spec: coordinationv1.LeaseSpec{RenewTime: renewed, HolderIdentity: new(leaseHolder)},
 	}
 	_, err = leases.Create(ctx, lease, metav1.CreateOptions{})
 	if apierrors.IsAlreadyExists(err) {

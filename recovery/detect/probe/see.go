@@ -66,7 +66,7 @@ func (l *Prober) See(
 			return seen, "", err
 		}
 	}
-	seen = capi.Observation{Incarnation: capi.Incarnation{Namespace: plan.Namespace, Name: name}}
+	seen = capi.Observation{Namespace: plan.Namespace, Name: name}
 	if last := policy.Status.Cluster; last != nil && last.Name == name {
 		seen.Exists, seen.UID, seen.Endpoint, seen.Initialized = true, last.UID, last.Endpoint, true
 	}

@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -29,7 +28,7 @@ func (r *region) Observe(_ context.Context, namespace, name string) (capi.Observ
 	if r.silent {
 		return capi.Observation{}, &capi.NotReadyError{Reason: v1beta1.ReasonManagementSilent, Message: "no answer"}
 	}
-	return capi.Observation{Exists: true, Incarnation: capi.Incarnation{Namespace: namespace, Name: name, UID: "live"}}, nil
+	return capi.Observation{Exists: true, Namespace: namespace, Name: name, UID: "live"}, nil
 }
 
 // TestOneAsksForAll checks policies that watch clusters of a failed region. They do not wait one
@@ -40,7 +39,7 @@ func TestOneAsksForAll(t *testing.T) {
 	look := func() (unreadable int) {
 		for i := range 50 {
 			name := fmt.Sprintf("prod-%d", i)
-			plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
+			plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: name}
 			plan.Spec.Cluster = v1beta1.ClusterTemplate{Name: name, ManagementClusterSecretRef: &v1beta1.LocalSecretReference{Name: "far"}}
 			policy := &v1beta1.FailoverPolicy{}
 			policy.Status.Cluster = &v1beta1.WatchedCluster{Name: name, UID: "remembered"}

@@ -60,10 +60,9 @@ func (r Runner) job(ctx context.Context, check v1beta1.Check) (string, error) {
 // control it, because its history limit could delete the Job before its result is read.
 func jobOf(from *batchv1.CronJob, name string, timeout time.Duration) *batchv1.Job {
 	template := from.Spec.JobTemplate.DeepCopy()
-	job := &batchv1.Job{Spec: template.Spec, ObjectMeta: metav1.ObjectMeta{
+	job := &batchv1.Job{Spec: template.Spec,
 		Namespace: from.Namespace, Name: name, Labels: template.Labels, Annotations: template.Annotations,
-		OwnerReferences: []metav1.OwnerReference{{APIVersion: "batch/v1", Kind: "CronJob", Name: from.Name, UID: from.UID}},
-	}}
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: "batch/v1", Kind: "CronJob", Name: from.Name, UID: from.UID}}}
 	job.Spec.TTLSecondsAfterFinished, job.Spec.Suspend = nil, nil
 	if job.Spec.ActiveDeadlineSeconds == nil { // a minute is left to read why its pods did not finish
 		job.Spec.ActiveDeadlineSeconds = new(int64((timeout + time.Minute).Seconds()))

@@ -23,8 +23,8 @@ func micro(t time.Time) *metav1.MicroTime { m := metav1.NewMicroTime(t); return 
 // in returns a run of plan dev that entered its last phase at t0.
 func in(operation v1beta1.Operation, phases ...v1beta1.Phase) *v1beta1.RecoveryRun {
 	run := &v1beta1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-1", UID: "run", CreationTimestamp: metav1.NewTime(t0.Add(-time.Minute))},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: operation, RequestedBy: "ada"},
+		Namespace: "fleet", Name: "dev-1", UID: "run", CreationTimestamp: metav1.NewTime(t0.Add(-time.Minute)),
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: operation, RequestedBy: "ada"},
 	}
 	if len(phases) == 0 {
 		return run

@@ -69,7 +69,7 @@ func (c Client) addGuard(ctx context.Context) error {
 
 // Foreign text: only its message shows which policy has refused a request.
 func (c Client) isGuarded(ctx context.Context) (bool, error) {
-	probe := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: manifests.DrainGuard}}
+	probe := &corev1.PersistentVolumeClaim{Name: manifests.DrainGuard}
 	probe.Spec.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
 	probe.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}
 	claims := c.Kubernetes.CoreV1().PersistentVolumeClaims(metav1.NamespaceSystem)

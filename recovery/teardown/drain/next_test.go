@@ -87,7 +87,7 @@ func released(v *corev1.PersistentVolume) { v.Status.Phase = corev1.VolumeReleas
 // pod returns a pod that runs on a node and uses one claim.
 func pod(m metav1.ObjectMeta, claim string, changes ...func(*corev1.Pod)) corev1.Pod {
 	p := corev1.Pod{ObjectMeta: m, Spec: corev1.PodSpec{NodeName: "n", Volumes: []corev1.Volume{
-		{Name: "data", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim}}},
+		{Name: "data", PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim}},
 	}}}
 	for _, change := range changes {
 		change(&p)
@@ -105,7 +105,7 @@ func TestNext(t *testing.T) {
 	ended := func(p *corev1.Pod) { p.Status.Phase = corev1.PodSucceeded }
 	unscheduled := func(p *corev1.Pod) { p.Spec.NodeName = "" }
 	ephemeral := func(p *corev1.Pod) {
-		p.Spec.Volumes = []corev1.Volume{{Name: "scratch", VolumeSource: corev1.VolumeSource{Ephemeral: &corev1.EphemeralVolumeSource{}}}}
+		p.Spec.Volumes = []corev1.Volume{{Name: "scratch", Ephemeral: &corev1.EphemeralVolumeSource{}}}
 	}
 	deleting := Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data", going))}, Volumes: []corev1.PersistentVolume{volume("v", "a/data", del)}}
 	with := func(c Contents, change func(*Contents)) Contents { change(&c); return c }

@@ -30,7 +30,7 @@ func TestRunning(t *testing.T) {
 		"of the system":         {"kube-system", batchv1.JobStatus{Active: 1}, false, ""},
 		"being deleted":         {"ci", batchv1.JobStatus{Active: 1}, true, ""},
 	} {
-		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "build", CreationTimestamp: *ago(150 * time.Minute)}, Status: c.status}
+		job := &batchv1.Job{Namespace: c.namespace, Name: "build", CreationTimestamp: *ago(150 * time.Minute), Status: c.status}
 		if c.deleted {
 			job.DeletionTimestamp = ago(0)
 		}
@@ -58,7 +58,7 @@ func TestRenewed(t *testing.T) {
 		"without duration": {marked("true"), ago(0), nil, ""},
 		"a negative one":   {marked("true"), ago(0), ptr.To[int32](-5), ""},
 	} {
-		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "ci", Name: "run-42", Labels: c.labels}}
+		lease := &coordinationv1.Lease{Namespace: "ci", Name: "run-42", Labels: c.labels}
 		lease.Spec.LeaseDurationSeconds = c.duration
 		if c.renewed != nil {
 			lease.Spec.RenewTime = ptr.To(metav1.NewMicroTime(c.renewed.Time))
@@ -85,7 +85,7 @@ func TestByHand(t *testing.T) {
 		"without a time":   {[]metav1.ManagedFieldsEntry{entry("kubectl", nil)}, ""},
 		"nothing recorded": {nil, ""},
 	} {
-		of := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "web", ManagedFields: c.entries}}
+		of := &metav1.PartialObjectMetadata{Namespace: "shop", Name: "web", ManagedFields: c.entries}
 		if got := byHand("Deployment", of, now, 30*time.Minute); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}

@@ -60,8 +60,8 @@ To end a hold: kubectl delete hold NAME`,
 
 func (o *holdOptions) hold(ctx context.Context, env cli.Env, c client.Client, namespace string, plans []string) error {
 	hold := &v1beta1.Hold{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "all-"},
-		Spec:       v1beta1.HoldSpec{Reason: o.reason},
+		Namespace: namespace, GenerateName: "all-",
+		Spec: v1beta1.HoldSpec{Reason: o.reason},
 	}
 	what := "every cluster in namespace " + namespace
 	if system, _ := deploy.InstalledIn(ctx, c); namespace == system { // most users may not read it

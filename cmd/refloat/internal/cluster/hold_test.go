@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -18,7 +17,7 @@ import (
 
 // TestHold checks the hold that each option creates, and what the user is told.
 func TestHold(t *testing.T) {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev"}
 	plan.Spec.Cluster.Name = "dev-eu"
 	for name, test := range map[string]struct {
 		options    holdOptions

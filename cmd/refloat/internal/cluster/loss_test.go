@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -14,7 +13,7 @@ import (
 
 // TestLossOfNoCluster checks that a cluster that does not exist loses nothing.
 func TestLossOfNoCluster(t *testing.T) {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev"}
 	plan.Spec.Cluster.Name = "dev"
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	for output, says := range map[cli.Format]string{"": "Cluster fleet/dev", "json": `"clean": true`} {

@@ -83,7 +83,7 @@ run, and about rate limits that run out.`,
 // readManifests warns about what the schedules use up or never reach in the repository of a plan. For a stored
 // plan, the simulation has repeated that from the last check.
 func (o *simulateOptions) readManifests(ctx context.Context, env cli.Env, in []simulation.Schedule, file string) error {
-	_, checked, err := (&lintOptions{repositoryFlags: repositoryFlags{file: file}}).check(ctx, env)
+	_, checked, err := (&lintOptions{file: file}).check(ctx, env)
 	if err != nil {
 		return err
 	}

@@ -18,13 +18,13 @@ import (
 // TestSimulateLiveSchedule simulates a schedule of the management cluster with its plans and holds, from now on.
 func TestSimulateLiveSchedule(t *testing.T) {
 	noon := time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
-	schedule := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "office"}}
+	schedule := &v1beta1.RecoverySchedule{Namespace: "fleet", Name: "office"}
 	schedule.Spec = v1beta1.RecoveryScheduleSpec{
 		PlanSelector: &metav1.LabelSelector{},
 		Teardown:     &v1beta1.TeardownTimes{Cron: "0 11 * * *"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 8 * * *"},
 	}
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
-	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "stop"}, Spec: v1beta1.HoldSpec{Reason: "audit"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev"}
+	hold := &v1beta1.Hold{Namespace: "fleet", Name: "stop", Spec: v1beta1.HoldSpec{Reason: "audit"}}
 	foreign := hold.DeepCopy()
 	foreign.Spec.PlanRef = &v1beta1.PlanReference{Name: "qa"}
 	waits := &v1beta1.ClusterRecord{ObjectMeta: plan.ObjectMeta}

@@ -17,9 +17,9 @@ import (
 
 // TestMeant checks that a failover without a mode asks about a cluster that is available.
 func TestMeant(t *testing.T) {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "eu"}, Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "prod-eu"}}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "eu", Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "prod-eu"}}}
 	cluster := func(available metav1.ConditionStatus) client.Object {
-		c := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod-eu"}}
+		c := &clusterv1.Cluster{Namespace: "fleet", Name: "prod-eu"}
 		meta.SetStatusCondition(&c.Status.Conditions, metav1.Condition{Type: clusterv1.ClusterAvailableCondition, Status: available, Reason: "X"})
 		return c
 	}

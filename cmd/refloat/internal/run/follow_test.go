@@ -153,7 +153,7 @@ func TestTheEndNamesWarnings(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-1-report"}, BinaryData: map[string][]byte{report.ConfigMapKey: raw}}
+	held := &corev1.ConfigMap{Namespace: "fleet", Name: "dev-1-report", BinaryData: map[string][]byte{report.ConfigMapKey: raw}}
 	var output bytes.Buffer
 	err = follow(t.Context(), cli.Env{Out: &bytes.Buffer{}, Err: &output}, fakeapi.Management(t, interceptor.Funcs{}, run, held), client.ObjectKeyFromObject(run), followOptions{})
 	want := "✔ drill succeeded: recovery time 9.0s\n" +
@@ -202,7 +202,7 @@ func TestALostAnswerMakesNoSecondRun(t *testing.T) {
 				return errors.Join(ctx.Err(), c.Get(ctx, k, o, opts...))
 			},
 		})
-		plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+		plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev"}
 		err := requestRun(ctx, cli.Env{Out: io.Discard, Err: io.Discard}, c, plan, Drill, &runOptions{detach: true})
 		if got := cli.ExitCode(err); got != test.code || creates != 1 {
 			t.Errorf("%s: exit code %d, want %d; requested %d times", name, got, test.code, creates)

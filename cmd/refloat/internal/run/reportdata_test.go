@@ -25,9 +25,9 @@ import (
 func dataThatLost(lost *metav1.Duration) *data.Record {
 	taken := metav1.NewTime(time.Date(2026, 3, 1, 2, 0, 0, 0, time.UTC))
 	return &data.Record{
-		DataRecord: v1beta1.DataRecord{Summary: "restored 1 volume, contents not checked", Restored: true, LostWrites: lost},
-		Backups:    []data.Backup{{Source: "Schedule velero/daily", Name: "daily-7", Time: &taken, Volumes: []string{"shop/files"}, LostWrites: lost, Saved: "handles"}},
-		Proofs:     []data.Proof{{Name: "shop/count", Before: map[string]string{"rows": "120"}, After: map[string]string{"rows": "121"}}},
+		Summary: "restored 1 volume, contents not checked", Restored: true, LostWrites: lost,
+		Backups: []data.Backup{{Source: "Schedule velero/daily", Name: "daily-7", Time: &taken, Volumes: []string{"shop/files"}, LostWrites: lost, Saved: "handles"}},
+		Proofs:  []data.Proof{{Name: "shop/count", Before: map[string]string{"rows": "120"}, After: map[string]string{"rows": "121"}}},
 	}
 }
 

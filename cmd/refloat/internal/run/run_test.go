@@ -24,7 +24,7 @@ import (
 )
 
 func devPlan() *v1beta1.RecoveryPlan {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev", UID: "plan"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev", UID: "plan"}
 	plan.Spec.Cluster.Name = "dev-eu"
 	return plan
 }
@@ -46,8 +46,8 @@ func newRuns(t *testing.T, c client.Reader) (specs []v1beta1.RecoveryRunSpec) {
 
 // TestConfirmOnlyADeletion checks that no run can delete a cluster unless the user confirmed it.
 func TestConfirmOnlyADeletion(t *testing.T) {
-	up := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-eu", UID: "live"}}
-	recorded := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-eu"}}
+	up := &clusterv1.Cluster{Namespace: "fleet", Name: "dev-eu", UID: "live"}
+	recorded := &v1beta1.ClusterRecord{Namespace: "fleet", Name: "dev-eu"}
 	recorded.Spec.Incarnation.UID = "recorded"
 	creating := named(&v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild}})
 	hidden := interceptor.Funcs{Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {

@@ -19,8 +19,8 @@ func TestAttach(t *testing.T) {
 	at := metav1.NewMicroTime(time.Now())
 	run := func(name, plan string, does v1beta1.Operation, change func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
 		r := &v1beta1.RecoveryRun{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name},
-			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: does},
+			Namespace: "fleet", Name: name,
+			Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: does},
 		}
 		if change != nil {
 			change(r)
@@ -33,7 +33,7 @@ func TestAttach(t *testing.T) {
 		run("c-ended", "dev", v1beta1.OperationTeardown, func(r *v1beta1.RecoveryRun) { r.Status.FinishedAt = &at }),
 		run("d-cancelled", "dev", v1beta1.OperationTeardown, func(r *v1beta1.RecoveryRun) { r.Spec.Cancel = &v1beta1.Cancellation{Reason: "no"} }),
 		run("e-other-plan", "prod", v1beta1.OperationTeardown, nil))
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev"}
 	if found := request.Underway(t.Context(), c, plan, v1beta1.OperationTeardown); found != nil {
 		t.Errorf("found %s", found.Name)
 	}

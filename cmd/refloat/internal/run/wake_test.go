@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -16,9 +15,9 @@ import (
 
 // TestWakeOfARunningCluster checks that no run is created.
 func TestWakeOfARunningCluster(t *testing.T) {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev"}
 	plan.Spec.Cluster.Name = "dev-eu"
-	up := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-eu"}}
+	up := &clusterv1.Cluster{Namespace: "fleet", Name: "dev-eu"}
 	for name, test := range map[string]struct {
 		objects []client.Object
 		runs    int
@@ -40,11 +39,11 @@ func TestWakeOfARunningCluster(t *testing.T) {
 }
 
 func TestWakeOfAClusterThatNeverCameUp(t *testing.T) {
-	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev"}
 	plan.Spec.Cluster.Name = "dev"
 	record := &v1beta1.ClusterRecord{ObjectMeta: plan.ObjectMeta}
 	record.Spec.FailedCommit = &v1beta1.FailedCommit{ClusterUID: "broken"}
-	c := fakeapi.Management(t, interceptor.Funcs{}, record, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev", UID: "broken"}})
+	c := fakeapi.Management(t, interceptor.Funcs{}, record, &clusterv1.Cluster{Namespace: "fleet", Name: "dev", UID: "broken"})
 	var output strings.Builder
 	err := requestRun(t.Context(), cli.Env{Out: &output, Err: &output}, c, plan, Wake, &runOptions{detach: true})
 	if err == nil || !strings.Contains(err.Error(), "refloat rebuild dev --last-verified") {

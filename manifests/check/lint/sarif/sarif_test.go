@@ -15,14 +15,13 @@ import (
 func TestLog(t *testing.T) {
 	report := &lint.Report{
 		Findings: []lint.Finding{
-			{Why: "w.", Fingerprint: "abc", Problem: manifests.Problem{
-				Rule: "missing-secret", Severity: lint.Warning, Object: manifests.ID{Kind: "Pod", Namespace: "a", Name: "b"}, Origin: manifests.Origin{File: "dir with space/a%b.yaml", Line: 7}, Message: "m", Fix: "f.",
-			}},
-			{Fingerprint: "def", Problem: manifests.Problem{Rule: "invalid-manifest", Severity: lint.Error, Origin: manifests.Origin{File: "a.yaml"}, Message: "m"}},
-			{Fingerprint: "ghi", Problem: manifests.Problem{Rule: "order-fault", Severity: lint.Error, Message: "m"}},
+			{Why: "w.", Fingerprint: "abc",
+				Rule: "missing-secret", Severity: lint.Warning, Object: manifests.ID{Kind: "Pod", Namespace: "a", Name: "b"}, File: "dir with space/a%b.yaml", Line: 7, Message: "m", Fix: "f."},
+			{Fingerprint: "def", Rule: "invalid-manifest", Severity: lint.Error, File: "a.yaml", Message: "m"},
+			{Fingerprint: "ghi", Rule: "order-fault", Severity: lint.Error, Message: "m"},
 		},
 		Ignored: []lint.Finding{
-			{Fingerprint: "jkl", Problem: manifests.Problem{Rule: "job-vanishes", Severity: lint.Note, Origin: manifests.Origin{File: "a.yaml", Line: 1}, Message: "m"}},
+			{Fingerprint: "jkl", Rule: "job-vanishes", Severity: lint.Note, File: "a.yaml", Line: 1, Message: "m"},
 		},
 	}
 	var out bytes.Buffer

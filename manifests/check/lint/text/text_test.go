@@ -11,9 +11,8 @@ import (
 
 func TestFindingsAreSentences(t *testing.T) {
 	var out bytes.Buffer
-	err := text.Write(&out, &lint.Report{Objects: 1, Findings: []lint.Finding{{Why: "Why.", Also: []manifests.ID{{Kind: "Pod", Name: "c"}}, Problem: manifests.Problem{
-		Rule: "missing-secret", Severity: lint.Error, Object: manifests.ID{Kind: "Pod", Namespace: "a", Name: "b"}, Origin: manifests.Origin{File: "a.yaml", Line: 7}, Message: "its pods\x1b[2J need it", Fix: "Fix.",
-	}}}})
+	err := text.Write(&out, &lint.Report{Objects: 1, Findings: []lint.Finding{{Why: "Why.", Also: []manifests.ID{{Kind: "Pod", Name: "c"}},
+		Rule: "missing-secret", Severity: lint.Error, Object: manifests.ID{Kind: "Pod", Namespace: "a", Name: "b"}, File: "a.yaml", Line: 7, Message: "its pods\x1b[2J need it", Fix: "Fix."}}})
 	if err != nil {
 		t.Fatal(err)
 	}

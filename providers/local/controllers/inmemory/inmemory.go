@@ -52,7 +52,7 @@ type reconciler struct {
 func Setup(ctx context.Context, mgr ctrl.Manager, planes *fleet.Fleet, hosts Hosts, clock clock.PassiveClock) error {
 	clusterOf := func(_ context.Context, o client.Object) []ctrl.Request {
 		return []ctrl.Request{
-			{NamespacedName: types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetLabels()[clusterv1.ClusterNameLabel]}},
+			{Namespace: o.GetNamespace(), Name: o.GetLabels()[clusterv1.ClusterNameLabel]},
 		}
 	}
 	r := &reconciler{

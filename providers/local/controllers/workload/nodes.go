@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/cluster-api/util"
 
@@ -74,12 +73,10 @@ func (p *Pool) nodes() []*corev1.Node {
 	for i := range p.Count {
 		name := "node-" + strconv.Itoa(i+1)
 		nodes = append(nodes, &corev1.Node{
-			ObjectMeta: metav1.ObjectMeta{
-				Name:        name,
-				Labels:      p.nodeLabels(name, i),
-				Annotations: map[string]string{kwokAnnotation: "fake"},
-			},
-			Spec: corev1.NodeSpec{ProviderID: fmt.Sprintf("local://%s/%s", p.Cluster, name)},
+			Name:        name,
+			Labels:      p.nodeLabels(name, i),
+			Annotations: map[string]string{kwokAnnotation: "fake"},
+			Spec:        corev1.NodeSpec{ProviderID: fmt.Sprintf("local://%s/%s", p.Cluster, name)},
 			// The status is set on creation, as a kubelet does. Otherwise, the scheduler would see
 			// a node without capacity.
 			Status: corev1.NodeStatus{Capacity: capacity.DeepCopy(), Allocatable: capacity.DeepCopy()},

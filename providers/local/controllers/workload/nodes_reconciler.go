@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -23,7 +22,7 @@ type nodeReconciler struct {
 
 func (r *nodeReconciler) setup(mgr ctrl.Manager) error {
 	onePool := handler.EnqueueRequestsFromMapFunc(func(context.Context, client.Object) []reconcile.Request {
-		return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: poolName}}}
+		return []reconcile.Request{{Name: poolName}}
 	})
 	return ctrl.NewControllerManagedBy(mgr).Named("local-nodes").
 		Watches(&corev1.Node{}, onePool).

@@ -67,10 +67,8 @@ func prepare(ctx context.Context, c client.Client, simulated bool) error {
 func storageClasses() []*storagev1.StorageClass {
 	class := func(name string, mode storagev1.VolumeBindingMode) *storagev1.StorageClass {
 		return &storagev1.StorageClass{
-			ObjectMeta: metav1.ObjectMeta{
-				Name:   name,
-				Labels: map[string]string{keys.LabelSimulated: api.SimulatedValue},
-			},
+			Name:              name,
+			Labels:            map[string]string{keys.LabelSimulated: api.SimulatedValue},
 			Provisioner:       Provisioner,
 			ReclaimPolicy:     new(corev1.PersistentVolumeReclaimDelete),
 			VolumeBindingMode: new(mode),

@@ -21,17 +21,15 @@ import (
 
 func class(mode storagev1.VolumeBindingMode) *storagev1.StorageClass {
 	return &storagev1.StorageClass{
-		ObjectMeta: metav1.ObjectMeta{Name: "fast"}, Provisioner: "disk.example.com", VolumeBindingMode: &mode,
+		Name: "fast", Provisioner: "disk.example.com", VolumeBindingMode: &mode,
 		ReclaimPolicy: ptr.To(corev1.PersistentVolumeReclaimRetain), MountOptions: []string{"noatime"},
 	}
 }
 
 func claim() *corev1.PersistentVolumeClaim {
 	return &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: "app", Name: "data", UID: "claim-uid",
-			Annotations: map[string]string{provisionerAnnotation: "disk.example.com"},
-		},
+		Namespace: "app", Name: "data", UID: "claim-uid",
+		Annotations: map[string]string{provisionerAnnotation: "disk.example.com"},
 		Spec: corev1.PersistentVolumeClaimSpec{
 			StorageClassName: ptr.To("fast"),
 			AccessModes:      []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany},
@@ -97,7 +95,7 @@ func TestClaimGetsItsVolumeOnce(t *testing.T) {
 	c := newClient(claim(), class(storagev1.VolumeBindingImmediate))
 	r := &claimReconciler{client: c}
 	for range 2 {
-		if _, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "app", Name: "data"}}); err != nil {
+		if _, err := r.Reconcile(t.Context(), reconcile.Request{Namespace: "app", Name: "data"}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -117,7 +115,7 @@ func TestClaimGetsItsVolumeOnce(t *testing.T) {
 		ClaimRef: &corev1.ObjectReference{
 			APIVersion: "v1", Kind: "PersistentVolumeClaim", Namespace: "app", Name: "data", UID: "claim-uid", ResourceVersion: "999",
 		},
-		PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: api.VolumeDirectory + "/" + "pvc-claim-uid"}},
+		HostPath: &corev1.HostPathVolumeSource{Path: api.VolumeDirectory + "/" + "pvc-claim-uid"},
 	}
 	if diff := cmp.Diff(want, got.Spec); diff != "" {
 		t.Errorf("spec (-want +got):\n%s", diff)
@@ -127,7 +125,7 @@ func TestClaimGetsItsVolumeOnce(t *testing.T) {
 func TestVolumeWithDataIsLocal(t *testing.T) {
 	c := newClient(claim(), class(storagev1.VolumeBindingImmediate))
 	r := &claimReconciler{client: c, disk: disk(t.TempDir())}
-	if _, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "app", Name: "data"}}); err != nil {
+	if _, err := r.Reconcile(t.Context(), reconcile.Request{Namespace: "app", Name: "data"}); err != nil {
 		t.Fatal(err)
 	}
 	var got corev1.PersistentVolume
@@ -146,11 +144,11 @@ func TestClaimsWaitForTheirClass(t *testing.T) {
 	other := claim()
 	other.Name, other.Spec.StorageClassName = "other", ptr.To("slow")
 	c := newClient(claim(), bound, other)
-	if _, err := (&claimReconciler{client: c}).Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "app", Name: "data"}}); err != nil {
+	if _, err := (&claimReconciler{client: c}).Reconcile(t.Context(), reconcile.Request{Namespace: "app", Name: "data"}); err != nil {
 		t.Errorf("a claim without its class: %v", err)
 	}
 	got := claimsOfClass(c)(t.Context(), class(storagev1.VolumeBindingImmediate))
-	want := []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: "app", Name: "data"}}}
+	want := []reconcile.Request{{Namespace: "app", Name: "data"}}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("claims (-want +got):\n%s", diff)
 	}

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -44,7 +43,7 @@ func TestUnsafeKubeconfigs(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := fake.New(t, fake.Options{Clock: clock.RealClock{}})
-			held := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "far"}, Data: map[string][]byte{"value": []byte(test.content)}}
+			held := &corev1.Secret{Namespace: "fleet", Name: "far", Data: map[string][]byte{"value": []byte(test.content)}}
 			if err := m.Store.Create(t.Context(), held); err != nil {
 				t.Fatal(err)
 			}
@@ -78,7 +77,7 @@ func TestFind(t *testing.T) {
 	if _, _, err := f.Find(t.Context(), at); err == nil || !strings.Contains(err.Error(), "does not exist") {
 		t.Errorf("without the Secret: %v", err)
 	}
-	held := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "far"}, Data: map[string][]byte{"value": []byte("a")}}
+	held := &corev1.Secret{Namespace: "fleet", Name: "far", Data: map[string][]byte{"value": []byte("a")}}
 	if err := here.Store.Create(t.Context(), held); err != nil {
 		t.Fatal(err)
 	}
