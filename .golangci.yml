@@ -389,6 +389,9 @@ linters:
       # A row of a table, or of a manifest in a test, reads best in one line.
       - path: _test\.go
         linters: [funlen, gocyclo, errcheck, lll, unparam, noctx]
+      # The keys that users have for SOPS, for backups and for the store are X25519 keys.
+      - text: 'SA1019: filippo.io/age\.\w+ is deprecated: .*X25519'
+        linters: [staticcheck]
       # A marker cannot be broken.
       - source: ^\s*// \+kubebuilder
         linters: [lll]

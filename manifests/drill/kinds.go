@@ -17,9 +17,9 @@ var builtInRules = map[schema.GroupKind]func(d *draft, i int){
 	index.Service:   service,
 	index.ConfigMap: monitoringConfig,
 
-	index.NetworkPolicy:                    networkPolicy,
-	index.Ingress:                          ingress,
-	{Group: "extensions", Kind: "Ingress"}: ingress,
+	index.NetworkPolicy:                                   networkPolicy,
+	index.Ingress:                                         ingress,
+	{Group: "extensions", Kind: "Ingress"}:                ingress,
 	{Group: "gateway.networking.k8s.io", Kind: "Gateway"}: gateway,
 }
 

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"weak"
 
-	"github.com/klauspost/compress/s2"
+	"github.com/minio/minlz"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	cbor "k8s.io/apimachinery/pkg/runtime/serializer/cbor/direct"
 
@@ -118,7 +118,8 @@ func (p *Pool) partOf(fields map[string]any) *part {
 	}
 	made := &part{digest: digest, size: size}
 	if plain, err := cbor.Marshal(fields); err == nil { // unlike JSON, it keeps the types of numbers
-		made.compressed = slices.Clone(s2.Encode(nil, plain))
+		compressed, _ := minlz.Encode(nil, plain, minlz.LevelFastest) // it fails above 8 MiB, and the fields are then kept as they are
+		made.compressed = slices.Clone(compressed)
 	}
 	if !reflect.DeepEqual(made.unpack(), fields) {
 		made.compressed, made.fields = nil, fields
@@ -152,7 +153,7 @@ func (p *part) unpack() map[string]any {
 		return p.fields
 	}
 	var fields map[string]any
-	if plain, err := s2.Decode(nil, p.compressed); err != nil || cbor.Unmarshal(plain, &fields) != nil {
+	if plain, err := minlz.Decode(nil, p.compressed); err != nil || cbor.Unmarshal(plain, &fields) != nil {
 		return nil
 	}
 	return fields

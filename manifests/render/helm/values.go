@@ -70,7 +70,7 @@ func (v Values) Merge() (map[string]any, error) {
 		}
 	}
 	for _, p := range v.FileParameters {
-		read := func([]rune) (any, error) { return string(p.Content), nil } //nolint:unparam // the parser's type
+		read := func([]rune) (any, error) { return string(p.Content), nil }
 		if err := guarded(p.Name, func() error { return strvals.ParseIntoFile(p.Name+"=file", merged, read) }); err != nil {
 			return nil, err
 		}
