@@ -36,6 +36,7 @@ type checked struct {
 // check lints a target in the working tree. faults are those of its paths that were left out.
 func (t *Trial) check(ctx context.Context, c target, faults []manifests.Problem) (out checked, err error) {
 	options, l, snapshot := t.options(c), t.Linter, *t.current
+	options.AssumeTool = true // it is among the things that a new cluster also needs
 	if t.base != nil {
 		options.Screen = &gitops.Screen{Trusted: append([]string{}, t.Trusted...)}
 	}

@@ -63,6 +63,9 @@ type Options struct {
 	// DetectOpenShift adds the kinds of OpenShift to KnownKinds if the manifests need it. It is for
 	// callers without a plan: a guess must not allow the deletion of a cluster.
 	DetectOpenShift bool
+	// AssumeTool is for callers in mode Lint that take Flux or Argo CD for granted. What only the tool can render is then
+	// skipped, even if the manifests do not install it.
+	AssumeTool bool
 	// PathValues are the values files for state paths that are charts, relative to the root of the repository. The
 	// keys are the paths as passed to Expand.
 	PathValues map[string][]string

@@ -214,7 +214,7 @@ func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
 		default:
 			continue
 		}
-		hasTool := cluster.known(id.GroupKind()) || d.state.operated(id.GroupKind())
+		hasTool := d.options.AssumeTool || cluster.known(id.GroupKind()) || d.state.operated(id.GroupKind())
 		skippable := hasTool || d.options.Mode.skips() && !d.final(a)
 		if !onPurpose && !(leftToTool && skippable) {
 			if leftToTool {
