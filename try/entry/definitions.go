@@ -1,6 +1,7 @@
 package entry
 
 import (
+	"bytes"
 	"io/fs"
 	"maps"
 	"path"
@@ -79,6 +80,8 @@ var (
 	// writesDefinitions matches a template that writes Applications or Kustomizations, and Argo CD's chart for that.
 	writesDefinitions = regexp.MustCompile(`(?m)^kind: *["']?Application(Set)?\b|` +
 		`^apiVersion: *["']?kustomize\.toolkit\.fluxcd\.io/|name: *argocd-apps\s`)
+	// lastKey matches the last key of a value that a template uses.
+	lastKey   = regexp.MustCompile(`\.(\w+)[\s)|}]`)
 	pathField = regexp.MustCompile(`(?m)^[ -]*path: *["']?([^"'#\n]+)`)
 	urlField  = regexp.MustCompile(`(?mi)^[ -]*\w*(?:repo|url)\w*: *(?:&\w+ +)?["']?((?:https?://|ssh://|git@)[^"'\s{]+)["']?\s`)
 )
@@ -106,12 +109,29 @@ func (s *scanner) chart(dir string, inner bool) {
 	}
 	for _, t := range texts {
 		for _, m := range pathField.FindAllSubmatch(t, -1) {
-			p.refer(strings.TrimSpace(string(m[1])))
+			for _, name := range spelledOut(strings.TrimSpace(string(m[1])), texts) {
+				p.refer(name)
+			}
 		}
 		for _, m := range urlField.FindAllSubmatch(t, -1) {
 			s.repositories.add(string(m[1]), "")
 		}
 	}
+}
+
+// spelledOut returns the paths that the path of a template can mean. For one that is only a variable, such as
+// {{ .path | default .name }}, those are the values that the texts of the chart give to its keys.
+func spelledOut(name string, texts [][]byte) (paths []string) {
+	if variable.FindString(name) != name {
+		return []string{name}
+	}
+	for _, key := range lastKey.FindAllStringSubmatch(name, -1) {
+		field := regexp.MustCompile(`(?m)^[ -]*` + key[1] + `: *["']?([\w./-]+)`)
+		for _, m := range field.FindAllSubmatch(bytes.Join(texts, []byte("\n")), -1) {
+			paths = append(paths, string(m[1]))
+		}
+	}
+	return paths
 }
 
 var (

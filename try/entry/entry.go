@@ -3,6 +3,7 @@
 package entry
 
 import (
+	"bytes"
 	"io/fs"
 	"maps"
 	"path"
@@ -10,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds/tools"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -24,6 +26,8 @@ type Survey struct {
 
 	scanner *scanner
 	graph   graph
+	// sources are the files of other tools that count as manifests, because Argo CD renders them.
+	sources []string
 }
 
 // Cluster has the entry points of one cluster.
@@ -88,10 +92,25 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 	survey.Unread = slices.DeleteFunc(slices.Clone(s.unread), func(u Unread) bool {
 		return !Within(u.File, dir) && !u.owns(dir) || s.settled(u, len(synced)+len(roots) > 0)
 	})
+	if len(synced) == 0 && len(roots) > 0 && len(survey.Clusters) > 0 {
+		survey.leaveToRoots()
+	}
 	if len(survey.Clusters) == 0 && dir != "." {
 		survey.Clusters = survey.Alone(dir)
 	}
 	return survey
+}
+
+// leaveToRoots treats the files that Argo CD can render like other manifests: a root renders them, or nothing deploys them.
+// A file that mentions the API of Argo CD stays unread, because it may be a root itself.
+func (v *Survey) leaveToRoots() {
+	v.Unread = slices.DeleteFunc(v.Unread, func(u Unread) bool {
+		isSource := u.Tool != nil && u.Tool.InArgoCD && !bytes.Contains(v.scanner.read(u.File), []byte(argocd.Group))
+		if isSource {
+			v.sources = append(v.sources, u.File)
+		}
+		return isSource
+	})
 }
 
 // withUnlistedRoots returns a graph in which a definition beside or below a kustomization is an entry point if the
@@ -154,7 +173,7 @@ func (v *Survey) Manifests() (paths []string) {
 	for _, p := range v.scanner.parts {
 		paths = append(paths, p.path)
 	}
-	return paths
+	return append(paths, v.sources...)
 }
 
 // Aside returns the directories with manifests that were not searched for clusters because of their names, such as docs.
@@ -171,10 +190,14 @@ func (v *Survey) Defines(kind, name string) (files []string) {
 	return files
 }
 
-// Behind returns the files, kustomizations and charts that a kustomization, or the definitions in a file, lead to.
+// Behind returns the files, kustomizations and charts that the definitions in a file lead to, or the kustomization or chart
+// that the file belongs to.
 func (v *Survey) Behind(file string) (paths []string) {
 	if slices.Contains(render.KustomizationNames, path.Base(file)) && v.graph.byPath[file] == nil {
 		file = path.Dir(file)
+	}
+	if dir, _, isTemplate := strings.Cut(file, "/templates/"); isTemplate && v.graph.byPath[file] == nil {
+		file = dir
 	}
 	for p := range v.graph.from(v.graph.byPath[file]...).reaches {
 		if p.path != file {

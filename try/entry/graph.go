@@ -20,6 +20,8 @@ type graph struct {
 	includes, next map[*part][]*part
 	// included are the parts that a kustomization lists.
 	included map[*part]bool
+	// named are the parts that a definition deploys without a wildcard.
+	named map[*part]bool
 }
 
 func newGraph(parts []*part) graph {
@@ -29,6 +31,7 @@ func newGraph(parts []*part) graph {
 		includes: map[*part][]*part{},
 		next:     map[*part][]*part{},
 		included: map[*part]bool{},
+		named:    map[*part]bool{},
 	}
 	for _, p := range parts {
 		for dir := p.path; !p.inner && dir != "."; {
@@ -50,6 +53,7 @@ func newGraph(parts []*part) graph {
 			for _, to := range g.at(pattern) {
 				if exclude := p.excludes[pattern]; exclude == "" || !argocd.Excludes(exclude, strings.TrimPrefix(to.path, pattern+"/")) {
 					g.next[p] = append(g.next[p], to)
+					g.named[to] = g.named[to] || !strings.Contains(pattern, "*")
 				}
 			}
 		}
@@ -150,13 +154,17 @@ func (g graph) sharing(dir string) (clusters []string) {
 
 // entries returns the parts that no other part leads to. Of a cycle, it returns the most likely start.
 func (g graph) entries() (entries []*entry) {
-	// A cycle starts at a part that nothing includes, and rather in a directory for the bootstrap.
+	// A cycle starts at a part that nothing includes, and rather in a directory for the bootstrap. A wildcard may match a
+	// root by accident, so a part that is deployed by its name comes later.
 	rank := func(p *part) int {
 		n := 0
 		if g.included[p] {
-			n += 2
+			n += 4
 		}
 		if !startsCycle.MatchString(p.path) {
+			n += 2
+		}
+		if g.named[p] {
 			n++
 		}
 		return n
