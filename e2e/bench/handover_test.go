@@ -156,7 +156,7 @@ func mounted(t *testing.T, into fstest.MapFS, at, dir string) fstest.MapFS {
 func standIns(t *testing.T, addresses []string) (o gitops.Options) {
 	t.Helper()
 	server := charttest.New(t)
-	for _, name := range []string{"podinfo", "cert-manager", "gateway-helm"} {
+	for _, name := range []string{"podinfo", "cert-manager", "edge"} {
 		server.Add(charttest.PackDir(t, os.DirFS("../testdata/charts"), name))
 	}
 	for _, from := range addresses {

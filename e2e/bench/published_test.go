@@ -24,9 +24,5 @@ func TestPublishedRepositories(t *testing.T) {
 			}, "online-boutique", casetest.Published(t, "online-boutique")),
 			path: "clusters/dev", least: 30,
 		},
-		"flux-example": {
-			files: mounted(t, fstest.MapFS{}, ".", casetest.Published(t, "flux-example")), path: "clusters/production", least: 10,
-			charts: []string{"https://stefanprodan.github.io/podinfo", "oci://quay.io/jetstack/charts", "oci://docker.io/envoyproxy"},
-		},
 	})
 }

@@ -37,7 +37,7 @@ func (f fluxRepository) serveCharts(t *testing.T) (mirrors string) {
 	t.Helper()
 	server := charttest.New(t)
 	charts := os.DirFS("../testdata/charts")
-	for _, name := range []string{"podinfo", "cert-manager", "gateway-helm"} {
+	for _, name := range []string{"podinfo", "cert-manager", "edge"} {
 		server.Add(charttest.PackDir(t, charts, name))
 	}
 	newer := filesOf(t, "../testdata/charts/podinfo", "")
@@ -83,7 +83,7 @@ func rebuildFromFlux(t *testing.T, f fluxRepository) {
 			}
 			if want := []string{
 				f.podinfo + " podinfo " + podinfo,
-				f.gateway + "/gateway-helm 1.8.0",
+				f.gateway + "/edge 1.8.0",
 				f.certManager + "/cert-manager 1.15.0",
 			}; !slices.Equal(charts, want) {
 				t.Errorf("charts %q, want %q", charts, want)

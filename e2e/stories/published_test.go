@@ -19,16 +19,6 @@ func TestPublishedRepositories(t *testing.T) {
 	}
 }
 
-func TestPublishedFluxExample(t *testing.T) {
-	parallel(t)
-	example := fluxRepository{
-		name: "published", dir: casetest.Published(t, "flux-example"),
-		podinfo: "https://stefanprodan.github.io/podinfo", certManager: "oci://quay.io/jetstack/charts", gateway: "oci://docker.io/envoyproxy",
-	}
-	t.Run("without Flux", func(t *testing.T) { rebuildFromFlux(t, example) })
-	t.Run("with Flux", func(t *testing.T) { fluxComesBackLast(t, example) })
-}
-
 func publishedRepositories(t *testing.T) map[string]*repository {
 	repos := map[string]*repository{}
 	repos["kube-prometheus"] = newRepository(t, filesOf(t, casetest.Published(t, "kube-prometheus"), "state/"))
@@ -46,7 +36,7 @@ components:
 `
 	repos["online-boutique"] = newRepository(t, boutique)
 	flux := filesOf(t, casetest.Published(t, "flux-example"), "")
-	// This is its plain part. TestPublishedFluxExample uses the Flux entry points. The definitions come
+	// This is its plain part. TestRealChartsOfFluxExample in try uses the Flux entry points. The definitions come
 	// from charts, which are not in the repository.
 	inCluster := func(definition string) string {
 		return strings.Replace(definition, "scope: Namespaced", "scope: Cluster", 1)

@@ -1,3 +1,3 @@
 apiVersion: v2
-name: gateway-helm
+name: edge
 version: 1.8.0
