@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // maxLint is how many lint errors are listed. The rest is counted.
@@ -36,15 +38,33 @@ func passesLint(ctx context.Context, s *Subject) []Finding {
 		return failure(err)
 	}
 	s.linted = report
-	return append(staleTable(report), lintFindings(report)...)
+	return append(staleTable(report), lintFindings(report, s.lastRebuild(ctx, report))...)
 }
 
-// lintFindings returns a blocker for each of the first errors, and one warning for all warnings.
-func lintFindings(report *lint.Report) (found []Finding) {
-	var errs []string
+// lastRebuild returns the recovery point of the last verified rebuild. It is zero if there is none, or if the report has no
+// error that it could disprove.
+func (s *Subject) lastRebuild(ctx context.Context, report *lint.Report) point.Entry {
+	if len(report.Disproved(false)) == 0 || !asksStore(s) {
+		return point.Entry{}
+	}
+	entries, _ := s.points(ctx)
+	for _, e := range entries {
+		if e.Rank == v1beta1.RankRebuilt {
+			return e
+		}
+	}
+	return point.Entry{}
+}
+
+// lintFindings returns a blocker for each of the first errors, and one warning for all warnings. An error that the last
+// rebuild has disproved is a warning (design rule 24).
+func lintFindings(report *lint.Report, rebuilt point.Entry) (found []Finding) {
+	var errs, disproved []string
 	warnings := 0
 	for _, f := range report.Findings {
 		switch {
+		case slices.Contains(rebuilt.Disproved, f.Claim):
+			disproved = append(disproved, fmt.Sprintf("run %s verified a cluster although lint reports an error: %s", rebuilt.Run, sentence(f)))
 		case f.Severity == lint.Error:
 			errs = append(errs, sentence(f))
 		case f.Severity == lint.Warning && !lint.AboutExpiry(f.Rule): // nothingExpires lists those
@@ -53,6 +73,9 @@ func lintFindings(report *lint.Report) (found []Finding) {
 	}
 	for _, message := range truncate(errs, maxLint, "%d more errors: see refloat lint") {
 		found = append(found, blocker(message, "")...)
+	}
+	for _, message := range truncate(disproved, maxLint, "that run has disproved %d more errors: see refloat lint") {
+		found = append(found, warning(message, "")...)
 	}
 	if i := slices.IndexFunc(report.Ignored, func(f lint.Finding) bool { return f.Severity == lint.Error && f.IgnoredByFile }); i >= 0 {
 		found = append(found, warning(".refloat.yaml ignores errors, such as: "+sentence(report.Ignored[i]), "")...)

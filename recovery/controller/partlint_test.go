@@ -44,3 +44,35 @@ func TestCheckWarnsOfIgnoredErrors(t *testing.T) {
 		t.Errorf("refloat check: %+v", checked)
 	}
 }
+
+// The scripted cluster starts the pod that lint takes for broken.
+func TestVerifiedRebuildDisprovesAnError(t *testing.T) {
+	w := linting(t, map[string]string{})
+	if blockers := w.checked("plan").Blocking(); len(blockers) != 1 {
+		t.Fatalf("before a rebuild, the blockers are %v", blockers)
+	}
+	w.store.RunContainers()
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+
+	w.repo.Commit(map[string]string{"state/more.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: more, namespace: default}\n"})
+	checked := w.checked("plan")
+	if len(checked.Blocking()) > 0 || !strings.Contains(fmt.Sprint(checked), "run first verified a cluster") {
+		t.Errorf("after a rebuild, refloat check: %+v", checked)
+	}
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+	w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil))
+	if blockers := w.checked("plan").Blocking(); len(blockers) > 0 {
+		t.Errorf("after the next rebuild, the blockers are %v", blockers)
+	}
+
+	w.repo.Commit(map[string]string{
+		"state/pod.yaml": "apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: default}\nspec: {containers: [{name: main, image: 'Web:1:3'}]}\n",
+	})
+	w.failsWith(w.start("second-night", v1beta1.OperationTeardown, nil), v1beta1.ReasonUnrecoverable, "invalid-image")
+}
+
+func TestSimulatedPodsDisproveNothing(t *testing.T) {
+	w := linting(t, map[string]string{})
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.failsWith(w.start("night", v1beta1.OperationTeardown, nil), v1beta1.ReasonUnrecoverable, "invalid-image")
+}

@@ -42,6 +42,7 @@ func (l *Library) AddData(ctx context.Context, q Query, run string, m data.Memor
 		return err
 	}
 	p.Verified, p.Operation, p.Simulated, p.Promoted, p.Restored = false, "", false, "", nil
+	p.Disproved = nil
 	p.Run, p.Time, p.Data, p.CompromisedSince = run, now.UTC(), &m, q.CompromisedSince.UTC()
 	_, err = l.Add(ctx, *p)
 	return err

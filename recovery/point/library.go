@@ -74,6 +74,7 @@ type Entry struct {
 	Rank       v1beta1.PointRank
 	Simulated  bool
 	Promoted   string
+	Disproved  []string
 	// Data is as in v1beta1.RecoveryPoint.
 	Data v1beta1.PointData
 	// Suspect is true if a later point says that the plan was compromised when this one was stored.
@@ -149,7 +150,7 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 		return err
 	}
 	e.Run, e.Commit, e.Time, e.Rank = m.Run, m.Commit, m.Time, m.Rank()
-	e.Digest, e.ClusterDigest = m.Digest, m.ClusterDigest
+	e.Digest, e.ClusterDigest, e.Disproved = m.Digest, m.ClusterDigest, m.Disproved
 	e.Simulated, e.Promoted, e.census = m.Simulated, m.Promoted, m.Files[censusOfSnapshot]
 	e.ID, e.plan, e.Repository = m.ID, m.Plan, m.Spec.Source.URL
 	e.Cluster, e.compromisedSince = m.Spec.Cluster.Name, m.CompromisedSince

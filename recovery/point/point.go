@@ -56,6 +56,8 @@ type Point struct {
 	// Digest and ClusterDigest are RebuildDigest and ClusterPathDigest of the rendering.
 	Digest        string `json:"digest,omitempty"`
 	ClusterDigest string `json:"clusterDigest,omitempty"`
+	// Disproved are the errors of lint that the rebuild has shown to be false, as lint.Finding.Claim.
+	Disproved []string `json:"disproved,omitempty"`
 	// Restored is what the verified cluster got. Data is what was known of the data of the plan's cluster at Time;
 	// a drill does not set it. A point that has Data and is not verified is a copy: see Library.AddData.
 	Restored *v1beta1.DataRecord `json:"restored,omitempty"`

@@ -14,31 +14,6 @@ import (
 
 const namesOldCluster = "names-old-cluster"
 
-// againRules are about a world that remembers the last cluster.
-var againRules = []Rule{
-	{kinds.DoesNotComeBack, Error, "An operator cannot create an object again, or creates it without its data",
-		"The running cluster created the object under other conditions, such as an empty archive.",
-		"Change the spec as the finding says."},
-	{kinds.KeptButNotFound, Warning, "Something outlives the cluster, and the next one does not use it",
-		"Only the running cluster knows where it is. It stays, costs money, and the new cluster starts empty.",
-		"Commit what identifies it."},
-	{kinds.GeneratedValue, Warning, "An operator generates a value that is kept nowhere else",
-		"The running cluster keeps the first value. A new one gets another, which does not fit data and clients outside.",
-		"Keep the value outside of the cluster."},
-	{kinds.TrustsOldCluster, Warning, "A service outside trusts the keys of the present cluster",
-		"A new cluster has other keys. Its pods become ready, and the service refuses their tokens.",
-		"Keep the keys, or tell the service about each new cluster."},
-	{kinds.RateLimited, Note, "Each new cluster uses up a part of a rate limit",
-		"The running cluster asked once. After several rebuilds in a row, the service refuses.",
-		"Rebuild less often, or keep the result. refloat check names the first rebuild that a schedule loses."},
-	{namesOldCluster, Error, "A manifest has a UID or an address that only the present cluster has",
-		"It fits the running cluster. A new one has another.",
-		"Remove it from the manifest."},
-	{"missing-volume", Error, "No PersistentVolume fits a claim",
-		"The running cluster has the volume. On a new one the claim and its pods stay pending.",
-		"Add the PersistentVolume to the repository, or fix the claim."},
-}
-
 // unlessPlanned makes a note of what depends on the cluster, if lint does not know that.
 func unlessPlanned(c *checker) Severity {
 	if c.in.Planned {

@@ -35,6 +35,8 @@ type finding struct {
 	missing manifests.ID
 	// by are the objects that were not rendered and could contain the missing object.
 	by []*item
+	// caveat says why the problem is not certain, and so makes a warning of an error. It may be empty.
+	caveat string
 	// limit is as in Finding.
 	limit *kinds.Limit
 }
@@ -91,6 +93,15 @@ func (f finding) about(items []*item) Finding {
 	out := Finding{Why: cmp.Or(f.why, r.Why), Limit: f.limit,
 		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].ID, Origin: items[0].Origin,
 		Subject: f.subject, Fix: cmp.Or(f.fix, r.Fix), Missing: f.missing}
+	if out.Severity == Error && r.FailsAt == Start && len(items) == 1 {
+		f.caveat = cmp.Or(f.caveat, whyNotNeeded(items[0]))
+	}
+	if f.caveat != "" {
+		f.message += "; " + f.caveat
+		if out.Severity == Error {
+			out.Severity = Warning
+		}
+	}
 	if f.rule == manifests.InvalidObject && envsubst.HasPlaceholder(items[0].Raw) {
 		out.Severity = out.Severity.Lowered()
 		f.message += "; the cause may be a variable, whose value is unknown here"

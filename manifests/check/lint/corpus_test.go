@@ -144,6 +144,9 @@ func complete(t *testing.T, f lint.Finding) {
 	if f.Message == "" || f.Why == "" || f.Fix == "" || f.Fingerprint == "" || strings.Contains(f.Message, "{}") {
 		t.Errorf("incomplete: %+v", f)
 	}
+	if (f.Severity == lint.Error) != (f.Basis != "") {
+		t.Errorf("exactly the errors must say why they are certain: %+v", f)
+	}
 	if strings.Contains(fmt.Sprintf("%+v", f), canary) {
 		t.Errorf("%s quotes the content of a Secret", f.Rule)
 	}

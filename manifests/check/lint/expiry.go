@@ -19,15 +19,6 @@ const (
 	ExpiryNotice = 30 * 24 * time.Hour
 )
 
-var expiryRules = []Rule{
-	{certificateExpiry, Error, "A certificate has expired or expires within 30 days",
-		"The running cluster may have a newer one. A new cluster gets this one, and clients refuse it after its date.",
-		"Replace the certificate, or let cert-manager issue it."},
-	{credentialExpiry, Warning, "A token, key or license has expired or expires within 30 days",
-		"The running cluster may have a newer one, or may need it only at startup. A new cluster gets this one.",
-		"Replace it, and update the annotation " + keys.AnnotationExpires + " if the object has one."},
-}
-
 // AboutExpiry reports whether a rule is about the date of a certificate or credential. Its messages
 // have only the object, the key and the date, so they can be shown for Secrets.
 func AboutExpiry(rule string) bool { return rule == certificateExpiry || rule == credentialExpiry }

@@ -26,6 +26,11 @@ type Finding struct {
 	manifests.Problem
 	// Why explains why the problem only affects a new cluster. Like Message and Fix, it is one sentence.
 	Why string `json:"why"`
+	// Basis says why an error is certain. It is empty for other severities.
+	Basis string `json:"basis,omitempty"`
+	// Claim is a digest of an error and the content of its objects, if a verified rebuild can disprove it: see
+	// Report.Disproved. It can be that of a Secret, so it is not printed.
+	Claim string `json:"-"`
 	// Also contains other objects with the same problem and cause.
 	Also []manifests.ID `json:"also,omitempty"`
 	// IgnoredByFile is true if an Ignore suppresses the finding, and not an annotation.
@@ -168,10 +173,14 @@ func Condensed(findings []Finding) (out []Finding) {
 	return out
 }
 
-// settle sorts the findings and removes duplicates.
+// settle completes and sorts the findings, and removes duplicates.
 func settle(all []Finding) []Finding {
 	for i := range all {
-		all[i].Fingerprint = all[i].fingerprint()
+		f := &all[i]
+		f.Fingerprint = f.fingerprint()
+		if f.Severity == Error {
+			f.Basis = rule(f.Rule).Basis
+		}
 	}
 	slices.SortStableFunc(all, func(a, b Finding) int {
 		return cmp.Or(strings.Compare(a.Origin.File, b.Origin.File), cmp.Compare(a.Origin.Line, b.Origin.Line),

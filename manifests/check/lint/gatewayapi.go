@@ -22,7 +22,7 @@ func refusedDefinitions(c *checker, graph *order.Graph) {
 		if appliedByFlux(c, crd) && !narrowed(policy, binding) {
 			f.message += ", so Flux cannot apply " + crd.Origin.Unit
 		} else {
-			f.severity, f.message = Warning, f.message+"; Refloat creates the CRD first, but applying it again fails"
+			f.caveat = "Refloat creates the CRD first, but applying it again fails"
 		}
 		c.report(crd, f)
 	}

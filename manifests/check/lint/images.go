@@ -77,10 +77,11 @@ func imageNames(c *checker) {
 		}
 		// A finding would take {} for the names of its objects.
 		quoted := strings.ReplaceAll(strconv.Quote(c.in.Private.Scrub(u.Image)), "{}", "{ }")
-		f := finding{rule: "invalid-image", subject: u.In, message: fmt.Sprintf("image %s of %s %v", quoted, u.In, err)}
-		if caveat := cmp.Or(u.Caveat, images.Dispensable(it.Object)); caveat != "" {
-			f.severity, f.message = Warning, f.message+"; "+caveat
-		}
-		c.report(it, f)
+		c.report(it, finding{
+			rule:    "invalid-image",
+			subject: u.In,
+			message: fmt.Sprintf("image %s of %s %v", quoted, u.In, err),
+			caveat:  cmp.Or(u.Caveat, images.Dispensable(it.Object)),
+		})
 	}
 }

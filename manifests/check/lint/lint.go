@@ -105,6 +105,9 @@ func Run(in Input) (*Report, error) {
 		Objects:  len(c.Items),
 	}
 	report.Ignore(in.Ignore)
+	for i, f := range report.Findings {
+		report.Findings[i].Claim = claimOf(c, f)
+	}
 	return report, nil
 }
 

@@ -60,10 +60,16 @@ func TestSizes(t *testing.T) {
 		object("v1", "ConfigMap", "default", "fits", big(300<<10)),
 		object("v1", "ConfigMap", "default", "too-much-in-all", big(1600<<10)),
 	}}), "error object-too-large ConfigMap default/too-much-in-all")
-	// Client-side apply is only used if the manifests contain Argo CD Applications.
-	same(t, ids(t, lint.Input{Objects: []manifests.Object{application, definition,
-		object("v1", "ConfigMap", "default", "fits", big(300<<10)),
-	}}), "note last-applied-too-large ConfigMap default/fits")
+	// Only Argo CD uses client-side apply, and only by default.
+	deployed := object("v1", "ConfigMap", "default", "fits", big(300<<10))
+	deployed.Origin.Unit = "Application default/z"
+	in := lint.Input{
+		Objects: []manifests.Object{application, definition, deployed},
+		Units:   []manifests.Unit{{Name: deployed.Origin.Unit, Definition: application.ID()}},
+	}
+	same(t, ids(t, in), "note last-applied-too-large ConfigMap default/fits")
+	application.Object["spec"] = map[string]any{"syncPolicy": map[string]any{"syncOptions": []any{"ServerSideApply=true"}}}
+	same(t, ids(t, in))
 }
 
 func TestUnrenderedObjectsWeakenFindings(t *testing.T) {
@@ -188,7 +194,8 @@ func TestGuideListsEveryRule(t *testing.T) {
 		}
 	}
 	for _, r := range lint.Rules() {
-		if row := "| `" + r.ID + "` | " + string(r.Severity) + " | " + r.Title + " | " + r.Why + " | " + r.Fix + " |\n"; !strings.Contains(string(guide), row) {
+		cells := []string{"`" + r.ID + "`", string(r.Severity), r.Title, r.Why, r.Basis, r.Fix}
+		if row := "| " + strings.Join(cells, " | ") + " |\n"; !strings.Contains(string(guide), row) {
 			t.Errorf("docs/reference/lint.md lacks\n%s", row)
 		}
 	}

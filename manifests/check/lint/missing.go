@@ -146,16 +146,13 @@ func missingReferences(c *checker) {
 			missing: r.to,
 			by:      likeliest(by, r.to.Name),
 			message: fmt.Sprintf("%s %s, which is missing", r.how, r.to),
+			caveat:  whyMayExist(c, e, r),
 		}
 		if r.soft {
 			f.severity = e.soft
 		}
 		if r.guessed && f.severity == "" {
 			f.severity = Warning
-		}
-		if caveat := whyMayExist(c, e, r); caveat != "" {
-			f.severity = Warning
-			f.message += "; " + caveat
 		}
 		if r.to.Kind == "Secret" {
 			f.fix = fmt.Sprintf("Add %s/%s to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file, "+

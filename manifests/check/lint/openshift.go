@@ -9,18 +9,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
-var olmRules = []Rule{
-	{"operator-group", Error, "The namespace of a Subscription does not have exactly one OperatorGroup",
-		"The running cluster may have one from the web console. On a new one OLM does not install the operator.",
-		"Keep exactly one OperatorGroup in the namespace."},
-	{"missing-catalog", Warning, "The CatalogSource of a Subscription is missing",
-		"The running cluster has the catalog. On a new one OLM does not find the operator.",
-		"Add the CatalogSource, unless the installation of the cluster creates it."},
-	{"manual-install-plan", Warning, "A Subscription needs manual approval",
-		"OLM also asks for approval of the first installation. Refloat approves only a version that Git names, so a rebuild waits.",
-		"Set startingCSV, or approve the InstallPlan with a Job or during the rebuild."},
-}
-
 // subscriptions finds reasons why OLM would not install an operator on a new OpenShift cluster.
 func subscriptions(c *checker) {
 	if !openshift.Declared(c.known) {

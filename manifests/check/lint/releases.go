@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,42 +11,31 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/removals"
 )
-
-var releaseRules = []Rule{
-	{"removed-setting", Error, "A flag, feature gate or admission plugin was removed from Kubernetes",
-		"The running cluster may have an older release. On a new one the component does not start.",
-		"Remove it from the manifests of the cluster."},
-	{"removed-field", Error, "A type of volume or an annotation no longer works in Kubernetes",
-		"The running cluster may have an older release. A new one accepts the object, but does not act on the field.",
-		"Use its replacement."},
-	{"refused-definition", Error, "The admission policy of Gateway API refuses a CRD",
-		"The running cluster may have the CRD from before the policy. On a new one it can be applied only until the policy takes effect.",
-		"Take the policy and all CRDs from the same release of Gateway API, or leave out the policy and its binding."},
-}
 
 // removedIn completes the finding for something that a release removes. In what, {} stands for the
 // objects. A removal after the release of the new cluster is a note.
 func removedIn(release, in minor, f finding, what, how string) finding {
 	if in > release {
-		f.severity, f.why = Note, "The next release of Kubernetes makes this change."
+		f.severity, f.why, f.caveat = Note, "The next release of Kubernetes makes this change.", ""
 		f.message = fmt.Sprintf("%s will be %s in Kubernetes %s", what, how, in)
 		return f
 	}
-	f.message = fmt.Sprintf("%s was %s in Kubernetes %s", what, how, in) + f.message
+	f.message = fmt.Sprintf("%s was %s in Kubernetes %s", what, how, in)
 	if int(in) > removals.Newest() {
-		f.severity, f.message = Warning, f.message+"; Refloat knows only a prerelease of it"
+		f.caveat = "Refloat knows only a prerelease of it"
 	}
 	return f
 }
 
-// withCaveat returns the finding as a warning if there is a reason why a new cluster may work.
-func (f finding) withCaveat(reason string) finding {
-	if reason != "" {
-		f.severity, f.message = Warning, "; "+reason
+// assumedRelease returns a caveat if the release of the new cluster is unknown, and a supported one precedes a removal.
+func assumedRelease(c *checker, removal minor) string {
+	if c.in.Release != "" || removal <= builtin.Oldest || removal > c.release {
+		return ""
 	}
-	return f
+	return fmt.Sprintf("Refloat assumes Kubernetes %s, because --kubernetes-version is not set", c.release)
 }
 
 // nextAPIs finds the API versions that the next release removes. unknownKinds reports those that the table
@@ -113,14 +103,17 @@ func removedVolume(c *checker, it *item, source string, caveat func() string) {
 	if !ok || minor(r.In) > c.release+1 {
 		return
 	}
-	f, in, how := finding{rule: "removed-field", subject: source, fix: r.Detail}.withCaveat(caveat()), minor(r.In), "removed"
+	f := finding{rule: "removed-field", subject: source, fix: r.Detail, caveat: caveat()}
+	in, how := minor(r.In), "removed"
 	if lock, _ := removals.Find(removals.Locked, "", gitRepoGate); source == "gitRepo" {
-		if how = "disabled"; c.release < minor(lock.In) {
-			f = f.withCaveat("it works only with the feature gate " + gitRepoGate)
+		how = "disabled"
+		if c.release < minor(lock.In) {
+			f.caveat = "it works only with the feature gate " + gitRepoGate
 		} else {
 			in = minor(lock.In)
 		}
 	}
+	f.caveat = cmp.Or(f.caveat, assumedRelease(c, in))
 	c.report(it, removedIn(c.release, in, f, "volume type "+source+" of {}", how))
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/retired"
 )
@@ -22,21 +21,6 @@ const (
 	// notice is how long before an announced end lint warns.
 	notice = 90 * 24 * time.Hour
 )
-
-var sourceRules = []Rule{
-	{sourceGone, Error, "An image or chart repository is gone",
-		"The running cluster has a copy from before. A new one must download it.",
-		"Use its new address, or your own copy."},
-	{sourceEnding, Warning, "The end of an image or chart repository is announced",
-		"The running cluster keeps its copy. After the end, a new one cannot download it.",
-		"Use its new address, or your own copy."},
-	{sourceOutdated, Note, "An image or chart repository is frozen or has moved",
-		"A new cluster can probably download it today, but that can end without notice.",
-		"Use its new address, or its successor."},
-	{operatorAPI, Warning, "Newer releases of an operator do not serve an apiVersion",
-		"The CRD is not in the manifests, so a new cluster may get a newer release than the running one.",
-		"Use the new apiVersion."},
-}
 
 // Sources is the input of the rules about sources that are gone.
 type Sources struct {
@@ -91,12 +75,9 @@ func retiredImages(c *checker) {
 		if !found || mirroredAddress(c, "oci://"+repository) {
 			continue
 		}
-		caveat := u.Caveat
-		switch {
-		case c.in.Sources.Served[u.Image]:
+		caveat := cmp.Or(u.Caveat, whyNotNeeded(it))
+		if c.in.Sources.Served[u.Image] {
 			caveat = "the registry still serves this image"
-		case !runsJobsLater(it):
-			caveat = cmp.Or(caveat, images.Dispensable(it.Object))
 		}
 		reportRetired(c, it, row, u.In, fmt.Sprintf("image %s in %s", u.Image, u.In), caveat)
 	}
@@ -152,11 +133,7 @@ func reportRetired(c *checker, it *item, row retired.Row, part, what, caveat str
 	f := finding{subject: part + " " + row.Pattern, message: what + ": " + row.Summary(), fix: row.Advice()}
 	switch row.Status {
 	case retired.Gone:
-		f.rule = sourceGone
-		if caveat = cmp.Or(caveat, retired.Builtin().Doubt(row, c.in.Now)); caveat != "" {
-			f.severity = Warning
-			f.message += "; " + caveat
-		}
+		f.rule, f.caveat = sourceGone, cmp.Or(caveat, retired.Builtin().Doubt(row, c.in.Now))
 	case retired.Partial:
 		f.rule, f.severity = sourceGone, Warning
 	case retired.Announced:

@@ -201,7 +201,7 @@ func unopened(c *checker, items []*item, keys *sealingKeys, severity Severity) f
 		f.message += " (" + some(names) + ")"
 	}
 	if keys.hidden || len(c.in.OpaqueSecrets) > 0 {
-		f.severity, f.message = Warning, f.message+"; the key may be in a Secret that lint cannot read"
+		f.caveat = "the key may be in a Secret that lint cannot read"
 	}
 	return f
 }

@@ -37,7 +37,7 @@ func settings(c *checker) {
 			}
 			what, how, fix := describeSetting(r)
 			what += " of " + s.Component
-			f := finding{rule: "removed-setting", subject: what, fix: fix}.withCaveat(s.Caveat)
+			f := finding{rule: "removed-setting", subject: what, fix: fix, caveat: s.Caveat}
 			c.report(it, removedIn(release, minor(r.In), f, what, how))
 		}
 	}

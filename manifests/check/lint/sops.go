@@ -33,7 +33,7 @@ func decryption(c *checker) {
 				message: fmt.Sprintf("%s is encrypted with SOPS, and the bootstrap Secrets lack its key (%s)", it.ID, missing.Wanted()),
 			}
 			if more {
-				f.severity, f.message = Warning, f.message+"; it may be in a Secret that lint cannot read"
+				f.caveat = "it may be in a Secret that lint cannot read"
 			}
 			c.report(it, f)
 		case !named:

@@ -15,18 +15,6 @@ const DrillFailed = "drill-failed"
 // NotDeployed is the rule for manifests that refloat try finds in no cluster.
 const NotDeployed = "not-deployed"
 
-var coverageRules = []Rule{
-	{manifests.NotChecked, Warning, "A chart or source could not be read",
-		"Its objects are unknown, so they can have any problem.",
-		"Check its address and the network, or use --mirror. Pass credentials with --bootstrap-file."},
-	{NotDeployed, Warning, "No cluster deploys some manifests",
-		"If they were applied by hand, the running cluster has them and a new one does not.",
-		"If a cluster needs them, add them to it. To check them alone, run refloat try DIR; refloat try --explain lists every file."},
-	{DrillFailed, Error, "The drill of refloat try failed",
-		"A running cluster can hide this, because it does not create its objects or start its pods again.",
-		"Fix the cause in the message, and run refloat try again. The report of the drill has the details."},
-}
-
 // unread reports the definitions in Input.Unread.
 func unread(c *checker) {
 	for _, u := range c.in.Unread {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/check/images"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
@@ -16,8 +17,7 @@ func invalidObjects(c *checker) {
 	for _, p := range c.in.Invalid {
 		f := finding{rule: p.Rule, severity: p.Severity, message: strings.ReplaceAll(p.Message, "{}", "{ }")}
 		if _, unread := unreadInput(p.Origin.Unit); unread || c.in.Stripped {
-			f.severity = Warning
-			f.message += "; the cause may be a secret value, which is unknown here"
+			f.caveat = "the cause may be a secret value, which is unknown here"
 		}
 		c.report(c.itemOf(p), f)
 	}
@@ -82,18 +82,23 @@ const (
 
 // sizes reports objects that are too large for etcd or for client-side apply.
 func sizes(c *checker) {
-	clientSide := len(c.OfKind(index.Application, index.ApplicationSet)) > 0
 	for _, it := range c.Items {
 		size := encodedSize(it.Raw)
 		switch {
 		case size > etcdBytes:
 			c.report(it, finding{rule: "object-too-large", message: fmt.Sprintf(
 				"%s has %d KiB, more than the %d KiB that an API server stores", it.ID, size>>10, etcdBytes>>10)})
-		case clientSide && size > annotationBytes:
+		case size > annotationBytes && appliedClientSide(c, it):
 			c.report(it, finding{rule: "last-applied-too-large", message: fmt.Sprintf(
 				"%s has %d KiB, too large for the annotation of client-side apply", it.ID, size>>10)})
 		}
 	}
+}
+
+// appliedClientSide reports whether Argo CD writes an object with client-side apply.
+func appliedClientSide(c *checker, it *item) bool {
+	by := c.Get(c.units[it.Origin.Unit].Definition)
+	return by != nil && by.Is(index.Application) && argocd.KeepsLastApplied(by.Object, it.Object)
 }
 
 // encodedSize returns the size of a value as JSON, apart from rare escapes. Encoding large CRDs would take most of lint's time.

@@ -52,6 +52,9 @@
 - name: Terraform
   files: ["*.tf", "*.tofu", "*.tf.json", "*.tofu.json"]
   contains: '(?m)(^\s*resource\s+|"resource"\s*:(?s:.*))"(helm_release|kubectl_manifest|kustomization_resource|kubernetes_(manifest|deployment|stateful_set|daemon_?set|cron_job))'
+  # Any name counts, because it can be that of a kubernetes_namespace.
+  namespace: '\bname(?:space)?\s*=\s*"([a-z0-9-]+)"'
+  elsewhere: '"resource"|kubectl_manifest|kustomization_resource|kubernetes_manifest|\bnamespace\s*=\s*([^"\s]|"[^"]*\$)'
 - name: Ansible
   files: ["*.yaml", "*.yml"]
   contains: '(?m)^[ -]*(kubernetes\.core|community\.kubernetes)\.helm:'

@@ -1,6 +1,9 @@
 package tools
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestOf(t *testing.T) {
 	if _, err := all(); err != nil {
@@ -29,6 +32,23 @@ func TestOf(t *testing.T) {
 		}
 		if got != want {
 			t.Errorf("%q is for %q, want %q", file, got, want)
+		}
+	}
+}
+
+func TestNamespacesOfTerraform(t *testing.T) {
+	release := func(namespace string) string {
+		return "resource \"helm_release\" \"cni\" {\n  name = \"cni\"\n  namespace = " + namespace + "\n}\n"
+	}
+	for content, want := range map[string]string{
+		release(`"kube-system"`):      "default cni kube-system",
+		release(`var.namespace`):      "",
+		release(`"team-${var.name}"`): "",
+		release(`"kube-system"`) + `resource "kubectl_manifest" "more" {}`: "",
+	} {
+		tool := Of("main.tf", func() []byte { return []byte(content) })
+		if got := strings.Join(tool.Namespaces([]byte(content)), " "); got != want {
+			t.Errorf("%s: got %q, want %q", content, got, want)
 		}
 	}
 }

@@ -106,7 +106,21 @@ func (r *Renderer) StoreVerified(ctx context.Context, pool *work.Pool, run *v1be
 	if err != nil {
 		return "", err
 	}
+	p.Disproved = r.disproved(run, m)
 	return r.AddVerified(ctx, run, p)
+}
+
+// disproved returns the errors of lint that a verified run has shown to be false. A retry shows nothing, because a user may
+// have repaired its cluster by hand, and a drill or a failover need not apply the manifests as they are.
+func (r *Renderer) disproved(run *v1beta1.RecoveryRun, m *Result) []string {
+	if run.Spec.Operation != v1beta1.OperationRebuild || run.Spec.Rebuild.RetryOf != "" {
+		return nil
+	}
+	report, err := r.Engine.Lint(m.Rendered, run.Status.Pinned.Plan, r.Clock.Now())
+	if err != nil {
+		return nil // the next check reports this error
+	}
+	return report.Disproved(run.Status.Target.Simulated)
 }
 
 // Verified returns the manifests that a run has verified.

@@ -86,6 +86,8 @@ type Management struct {
 	// addresses has the URL of each workload cluster that has ever existed.
 	addresses map[string]bool
 	t         testing.TB
+	// containers is true if new clusters are not labeled as simulated.
+	containers bool
 }
 
 // New returns an empty management cluster. Its servers stop with the test.
@@ -199,6 +201,13 @@ func (m *Management) HoldDeletion(name string, hold bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.stuck[name] = hold
+}
+
+// RunContainers makes the next clusters pass for real ones.
+func (m *Management) RunContainers() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.containers = true
 }
 
 // Workload returns the running workload cluster of a Cluster UID, or nil.

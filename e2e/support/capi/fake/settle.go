@@ -101,6 +101,7 @@ func (m *Management) addWorkload(cluster types.UID) *Workload {
 		// A restore would replace a whole UID.
 		w := newWorkload("kube-system-of-"+types.UID(strings.TrimLeft(string(cluster), "0-")), m.Clock.Now())
 		if !m.addresses[w.server.URL] {
+			w.simulated = !m.containers
 			m.addresses[w.server.URL] = true
 			m.t.Cleanup(w.server.Close)
 			m.workloads[cluster] = w

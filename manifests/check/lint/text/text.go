@@ -53,7 +53,11 @@ func finding(w io.Writer, f lint.Finding) {
 		head += fmt.Sprintf(" and %d more", n)
 	}
 	fmt.Fprintln(w, printable(head))
-	fmt.Fprintf(w, "  what  %s\n  why   %s\n  fix   %s\n\n", printable(sentence(f.Message)), f.Why, printable(f.Fix))
+	fmt.Fprintf(w, "  what  %s\n  why   %s\n", printable(sentence(f.Message)), f.Why)
+	if f.Basis != "" {
+		fmt.Fprintf(w, "  basis %s\n", f.Basis)
+	}
+	fmt.Fprintf(w, "  fix   %s\n\n", printable(f.Fix))
 }
 
 // sentence capitalizes the first letter and adds a full stop.
