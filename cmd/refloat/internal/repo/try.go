@@ -68,6 +68,10 @@ not everything could be checked.`,
   helmfile template --include-crds | refloat try -`,
 		Args: o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			// The address of a base can contain a variable, and so send a Secret to the author of a pull request.
+			if !cmd.Flags().Changed("allow-remote-bases") {
+				o.lint.state.remoteBases = len(o.lint.state.bootstrapFiles) == 0
+			}
 			return o.inWorkDir(cmd.Context(), env, func(ctx context.Context, r *tryCall) error { return r.try(ctx, args) })
 		},
 	}
@@ -95,7 +99,7 @@ func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	o.lint.state.addFlags(flags)
 	o.lint.state.addOffline(flags)
 	flags.Lookup("default-namespace").Usage += ` (default "default")`
-	flags.BoolVar(&o.lint.state.remoteBases, "allow-remote-bases", false, "allow remote kustomize bases")
+	flags.BoolVar(&o.lint.state.remoteBases, "allow-remote-bases", false, "allow remote kustomize bases (default: unless --bootstrap-file is set)")
 	o.addRepositoryFlags(flags)
 	flags.BoolVar(&o.lintOnly, "lint-only", false, "skip the drill")
 	flags.StringArrayVar(&o.values, "values", nil, "values file for the chart that is checked, relative to DIR (repeatable)")
