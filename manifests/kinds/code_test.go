@@ -22,7 +22,6 @@ var algorithms = map[string][]string{
 	"eks.amazonaws.com":          {"manifests/drill/credentials.go"},
 	"external-secrets.io":        {"manifests/drill/credentials.go"},
 	"karpenter.sh":               {"manifests/drill/needs.go"},
-	"metal3.io":                  {"providers/capi/template/providers.go"},
 	"open-cluster-management.io": {"recovery/hub/*", "manifests/verify/klusterlet.go"},
 	"openshift.io":               ofOpenShift,
 	"operatorframework.io":       ofOpenShift,

@@ -14,30 +14,30 @@ import (
 )
 
 // claimType is what the value of a field stands for.
-type claimType int
+type claimType string
 
 const (
 	// cloudName is a name by which a provider finds, changes and deletes an external resource.
-	cloudName claimType = iota
+	cloudName claimType = ""
 	// endpoint is the address of the API server. address is any other address, range or CIDR.
-	endpoint
-	address
+	endpoint claimType = "endpoint"
+	address  claimType = "address"
 	// datastore is the URL of an external database, or a Secret with it. caKeys is a Secret with CA keys.
 	// Messages do not quote them.
-	datastore
-	caKeys
+	datastore claimType = "datastore"
+	caKeys    claimType = "caKeys"
 )
 
 // field is a field that only one cluster can use with a given value.
 type field struct {
-	is claimType
-	// kind is a prefix of the kinds that have the field; empty for all.
-	kind string
-	// path is the end of the field's path, without indexes.
-	path string
-	// within is a field of the spec in which the value is unique, such as a resource group. If it is
-	// unset, or differs from only, the field is harmless.
-	within, only string
+	Is claimType
+	// Kind is a prefix of the kinds that have the field; empty for all.
+	Kind string
+	// Path is the end of the field's path, without indexes.
+	Path string
+	// Within is a field of the spec in which the value is unique, such as a resource group. If it is
+	// unset, or differs from Only, the field is harmless.
+	Within, Only string
 }
 
 // claim is the value of such a field.
@@ -45,7 +45,7 @@ type claim struct {
 	is           claimType
 	src          Source
 	where, value string
-	// scope is the value of field.within.
+	// scope is the value of field.Within.
 	scope string
 	// content is that of the Secret that value names, if the manifests have it.
 	content any
@@ -71,7 +71,7 @@ func claimsOf(sources []Source, own string) (all []claim) {
 			// replace them for each cluster.
 			placeholder := c.addresses() && (strings.HasSuffix(gvk.Kind, "ClusterTemplate") || loopback(c.value))
 			named := func(s Source) bool { return s.Object.GetKind() == "Secret" && s.Object.GetName() == c.value }
-			if at := slices.IndexFunc(sources, named); at >= 0 && c.is >= datastore {
+			if at := slices.IndexFunc(sources, named); at >= 0 && c.confidential() {
 				c.content = []any{sources[at].Object.Object["data"], sources[at].Object.Object["stringData"]}
 			}
 			if ours := own != "" && c.content == nil && strings.Contains(c.scope+"/"+c.value, own); !placeholder && !ours {
@@ -94,13 +94,13 @@ func claimsIn(src Source) (all []claim) {
 			continue
 		}
 		path := "." + plain.Replace(index.ReplaceAllString(n.path, ""))
-		for _, f := range known.claims {
-			if !strings.HasSuffix(path, "."+f.path) || !strings.HasPrefix(u.GetKind(), f.kind) {
+		for _, f := range known.Claims {
+			if !strings.HasSuffix(path, "."+f.Path) || !strings.HasPrefix(u.GetKind(), f.Kind) {
 				continue
 			}
-			scope := nested.String(u.Object, strings.Split("spec."+f.within, ".")...)
-			if f.within == "" || scope != "" && cmp.Or(f.only, scope) == scope {
-				all = append(all, claim{is: f.is, src: src, where: n.path, value: written, scope: scope})
+			scope := nested.String(u.Object, strings.Split("spec."+f.Within, ".")...)
+			if f.Within == "" || scope != "" && cmp.Or(f.Only, scope) == scope {
+				all = append(all, claim{is: f.Is, src: src, where: n.path, value: written, scope: scope})
 			}
 		}
 	}
@@ -122,6 +122,8 @@ func virtualIPs(src Source, where, written string) (all []claim) {
 }
 
 func (c claim) addresses() bool { return c.is == endpoint || c.is == address }
+
+func (c claim) confidential() bool { return c.is == datastore || c.is == caKeys }
 
 // overlaps reports whether two clusters with these claims would conflict.
 func (c claim) overlaps(other claim) bool {
@@ -201,7 +203,7 @@ func overlap(ours, others []claim, whose string) error {
 		at := slices.IndexFunc(others, c.overlaps)
 		switch {
 		case at < 0:
-		case c.is >= datastore:
+		case c.confidential():
 			return c.src.Errorf("%s gives a drill the data or the keys of %s; change or remove it in spec.drill.patches of the plan", c.where, whose)
 		case c.is == cloudName:
 			return c.src.Errorf("names %s in %s, which the provider would share with %s and may delete after the drill. %s",

@@ -18,7 +18,7 @@ func (m *Manifests) NeededBy(src Source) (keys []Key) {
 		ref, _ := n.value.(map[string]any)
 		group, _ := groupOf(ref)
 		key := Key{schema.GroupKind{Group: group, Kind: cmp.Or(text(ref["kind"]), kindOfField(n.key))}, text(ref["name"])}
-		wanted := InClusterAPI(group) && key.Kind != "Cluster" || key.Kind == "Secret" && slices.Contains(known.secretRefs, n.key) ||
+		wanted := InClusterAPI(group) && key.Kind != "Cluster" || key.Kind == "Secret" && slices.Contains(known.SecretRefs, n.key) ||
 			key.Kind != "" && src.Object.GetKind() == ResourceSetKind
 		if wanted && key.Name != "" && cmp.Or(text(ref["namespace"]), m.Namespace) == m.Namespace && !m.Holds(key.Kind, key.Name) {
 			keys = append(keys, key)

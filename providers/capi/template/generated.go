@@ -39,9 +39,9 @@ func (m *Manifests) Generated(liveEndpoint string, read ReadLive) (map[string]st
 
 // allocatedHost returns the address of the API server if the provider of a live object releases it with the cluster.
 func allocatedHost(u *unstructured.Unstructured) string {
-	for _, a := range known.allocated {
-		host := text(valueAt(u, a.path))
-		if u.GetKind() == a.kind && host != "" && text(valueAt(u, a.unless)) == "" && !hasAnnotation(u, clusterv1.ManagedByAnnotation) {
+	for _, a := range known.Allocated {
+		host := text(valueAt(u, a.Path))
+		if u.GetKind() == a.Kind && host != "" && text(valueAt(u, a.Unless)) == "" && !hasAnnotation(u, clusterv1.ManagedByAnnotation) {
 			return host
 		}
 	}
@@ -58,7 +58,7 @@ func ownedIDs(u *unstructured.Unstructured, cluster string) map[string]string {
 	for n := range walk("spec", u.Object["spec"]) {
 		part, _ := n.value.(map[string]any)
 		tags := nested.Map(part, "tags")
-		owned := slices.ContainsFunc(known.ownerTags, func(prefix string) bool { return tags[prefix+cluster] == "owned" })
+		owned := slices.ContainsFunc(known.OwnerTags, func(prefix string) bool { return tags[prefix+cluster] == "owned" })
 		for _, field := range part {
 			if owned && cloudID.MatchString(text(field)) {
 				ids[text(field)] = "a cloud resource that is deleted with it"
@@ -77,10 +77,10 @@ func Mentions(u *unstructured.Unstructured, host string) bool {
 // cluster of an object, and its field. Both are empty if there is none.
 func Borrowed(src Source) (where, id string) {
 	for n := range walk("spec", src.Object.Object["spec"]) {
-		for _, f := range known.borrowed {
-			parent, _, below := strings.Cut(n.path+".", "."+f.path+".")
-			if below && strings.HasPrefix(src.Object.GetKind(), f.kind) && text(n.value) != "" &&
-				(f.within == "" || valueAt(src.Object, parent+"."+f.within) != nil) {
+		for _, f := range known.Borrowed {
+			parent, _, below := strings.Cut(n.path+".", "."+f.Path+".")
+			if below && strings.HasPrefix(src.Object.GetKind(), f.Kind) && text(n.value) != "" &&
+				(f.Within == "" || valueAt(src.Object, parent+"."+f.Within) != nil) {
 				return n.path, text(n.value)
 			}
 		}

@@ -72,6 +72,9 @@ func (m *Manifests) Annotated(key, value string) *Manifests {
 //
 // Errors are InputError and NameError.
 func Parse(objects []Source, clusterName, namespace string) (*Manifests, error) {
+	if errProviders != nil {
+		return nil, errProviders
+	}
 	if len(objects) == 0 {
 		return nil, &InputError{Problem: "no Cluster API manifests; the cluster path must contain exactly one Cluster"}
 	}

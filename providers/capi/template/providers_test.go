@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// The fields in these tests are those of the versions in providers.go.
+// The fields in these tests are those of the versions in providers.yaml.
 
 // providerObject returns an object of a provider, from its kind and further fields.
 func providerObject(t *testing.T, fields string) Source {

@@ -147,7 +147,7 @@ func (r *renamer) dropEndpoint(u *unstructured.Unstructured, src Source) {
 	}
 	host := nested.String(u.Object, "spec", "controlPlaneEndpoint", "host")
 	if host == "" || !slices.Contains(r.hosts, host) && !loopback(host) ||
-		slices.Contains(known.needEndpoint, u.GetKind()) {
+		slices.Contains(known.NeedEndpoint, u.GetKind()) {
 		return
 	}
 	unstructured.RemoveNestedField(u.Object, "spec", "controlPlaneEndpoint")
@@ -178,7 +178,7 @@ func (r *renamer) labels(u *unstructured.Unstructured) {
 func (r *renamer) value(field string, in any) any {
 	switch v := in.(type) {
 	case map[string]any:
-		if slices.Contains(known.existing, field) {
+		if slices.Contains(known.Existing, field) {
 			return v
 		}
 		if inner := partsOf("", v); len(inner) > 0 && inner[0].path == "" {
@@ -214,7 +214,7 @@ func (r *renamer) value(field string, in any) any {
 func (r *renamer) reference(field string, ref map[string]any) bool {
 	name, kind := text(ref["name"]), cmp.Or(text(ref["kind"]), kindOfField(field))
 	refers := kind != "" || ref["key"] != nil || field == "owner" ||
-		strings.HasSuffix(strings.TrimSuffix(field, "s"), "Ref") || slices.Contains(known.refs, field)
+		strings.HasSuffix(strings.TrimSuffix(field, "s"), "Ref") || slices.Contains(known.Refs, field)
 	if name == "" || !refers {
 		return false
 	}
@@ -234,7 +234,7 @@ func (r *renamer) referred(name string, matches func(Key) bool, secret bool) str
 			return renamed
 		}
 	}
-	for _, suffix := range known.generated {
+	for _, suffix := range known.Generated {
 		if of, ok := strings.CutSuffix(name, suffix); ok && secret && r.renames(of) {
 			return r.rename(of) + suffix
 		}
@@ -264,7 +264,7 @@ func kindOfField(field string) string {
 	switch {
 	case field == "classRef":
 		return "ClusterClass"
-	case strings.Contains(lower, "secret"), slices.Contains(known.secretRefs, field):
+	case strings.Contains(lower, "secret"), slices.Contains(known.SecretRefs, field):
 		return "Secret"
 	case strings.Contains(lower, "configmap"):
 		return "ConfigMap"

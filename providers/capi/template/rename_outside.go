@@ -71,7 +71,7 @@ func (r *renamer) renames(name string) bool {
 func (r *renamer) outside(key, value string) string {
 	named := key == "name" || strings.HasSuffix(key, "Name") || strings.HasSuffix(key, "esourceGroup") ||
 		slices.Contains([]string{"dnsPrefix", "fqdnSubdomain", "subnet"}, key)
-	if !named || slices.Contains(known.existing, key) || !r.made && !strings.HasSuffix(key, "ClusterName") {
+	if !named || slices.Contains(known.Existing, key) || !r.made && !strings.HasSuffix(key, "ClusterName") {
 		return value
 	}
 	renamed, _ := r.follow(value)
@@ -83,14 +83,14 @@ func (r *renamer) outside(key, value string) string {
 
 // isTags reports whether a field has the tags of cloud resources.
 func isTags(field string) bool {
-	return field == "tags" || strings.HasSuffix(field, "Tags") || slices.Contains(known.tags, field)
+	return field == "tags" || strings.HasSuffix(field, "Tags") || slices.Contains(known.Tags, field)
 }
 
 // tag replaces the name of the live Cluster at the end of a tag, of its key or of its value. Controllers and firewall
 // rules of the live cluster select resources by such tags, and would find those of the copy.
 func (r *renamer) tag(written string) string {
 	start := strings.LastIndexAny(written, "/_=:") + 1
-	for _, role := range append([]string{""}, known.roleTags...) {
+	for _, role := range append([]string{""}, known.RoleTags...) {
 		if name, has := strings.CutSuffix(written[start:], role); has && slices.Contains(r.liveNames, name) {
 			return written[:start] + r.newName + role
 		}

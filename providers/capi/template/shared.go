@@ -21,13 +21,13 @@ func IsShared(u *unstructured.Unstructured) bool {
 	kind := u.GroupVersionKind().GroupKind()
 	identity := InClusterAPI(kind.Group) && strings.HasSuffix(kind.Kind, "Identity")
 	return !isCluster(u) &&
-		(u.GetAnnotations()[keys.AnnotationShared] == "true" || identity || ClusterScoped(u) || slices.Contains(known.external, kind.String()))
+		(u.GetAnnotations()[keys.AnnotationShared] == "true" || identity || ClusterScoped(u) || slices.Contains(known.External, kind.String()))
 }
 
 // ClusterScoped reports whether an object of the cluster path is known to have no namespace.
 func ClusterScoped(u *unstructured.Unstructured) bool {
 	return u.GetAPIVersion() == "v1" && u.GetKind() == "Namespace" ||
-		InClusterAPI(u.GroupVersionKind().Group) && slices.Contains(known.clusterScoped, u.GetKind())
+		InClusterAPI(u.GroupVersionKind().Group) && slices.Contains(known.ClusterScoped, u.GetKind())
 }
 
 // sharedAmong returns the shared objects, and all objects that they need.
