@@ -6,22 +6,18 @@ import (
 	"sync"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 )
 
-var up = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-	Name: "refloat_shard_up", Help: "1 if a controller renews the Lease of the shard, otherwise 0.",
-}, []string{"shard"})
-
-func init() { //nolint:gochecknoinits // the registry of controller-runtime is global
-	metrics.Registry.MustRegister(up)
-}
+var up = ctrlopts.Gauge("refloat_shard_up",
+	"1 if a controller renews the Lease of the shard, otherwise 0.",
+	"shard")
 
 const (
 	// lookEvery is the time between two reads of a Lease. No event shows that its holder has stopped.

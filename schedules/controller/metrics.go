@@ -3,42 +3,37 @@ package controller
 import (
 	"github.com/prometheus/client_golang/prometheus"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
 // The alerts in deploy/alerts use these metrics.
 var (
-	timesTotal = prometheus.NewCounterVec(prometheus.CounterOpts{
-		Name: "refloat_schedule_times_total", Help: "Scheduled times, by outcome.",
-	}, []string{"namespace", "schedule", "operation", "outcome"})
-	lateness = prometheus.NewHistogram(prometheus.HistogramOpts{
+	timesTotal = ctrlopts.Counter("refloat_schedule_times_total",
+		"Scheduled times, by outcome.",
+		"namespace", "schedule", "operation", "outcome")
+	lateness = ctrlopts.Metrics.NewHistogram(prometheus.HistogramOpts{
 		Name: "refloat_schedule_lateness_seconds", Help: "How late runs of schedules were created.",
 		Buckets: []float64{.1, .25, .5, 1, 2.5, 5, 15, 60, 300, 1800, 7200},
 	})
-	wanted = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_schedule_plan_wanted_up", Help: "1 if the schedule wants the plan's cluster up, 0 if it wants it down.",
-	}, []string{"namespace", "schedule", "plan"})
-	found = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_schedule_plan_up", Help: "1 if the plan's cluster is up, 0 otherwise.",
-	}, []string{"namespace", "schedule", "plan"})
-	held = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_schedule_plan_postponed",
-		Help: "1 if a run of the plan is delayed by a hold, by the queue, by another run or because the cluster is in use.",
-	}, []string{"namespace", "schedule", "plan"})
-	next = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_schedule_next_timestamp_seconds", Help: "Next time of the schedule.",
-	}, []string{"namespace", "schedule", "operation"})
-	savedSeconds = prometheus.NewCounterVec(prometheus.CounterOpts{
-		Name: "refloat_schedule_saved_seconds_total", Help: "How long clusters of the schedule were down, counted when they return.",
-	}, []string{"namespace", "schedule"})
+	wanted = ctrlopts.Gauge("refloat_schedule_plan_wanted_up",
+		"1 if the schedule wants the plan's cluster up, 0 if it wants it down.",
+		"namespace", "schedule", "plan")
+	found = ctrlopts.Gauge("refloat_schedule_plan_up",
+		"1 if the plan's cluster is up, 0 otherwise.",
+		"namespace", "schedule", "plan")
+	held = ctrlopts.Gauge("refloat_schedule_plan_postponed",
+		"1 if a run of the plan is delayed by a hold, by the queue, by another run or because the cluster is in use.",
+		"namespace", "schedule", "plan")
+	next = ctrlopts.Gauge("refloat_schedule_next_timestamp_seconds",
+		"Next time of the schedule.",
+		"namespace", "schedule", "operation")
+	savedSeconds = ctrlopts.Counter("refloat_schedule_saved_seconds_total",
+		"How long clusters of the schedule were down, counted when they return.",
+		"namespace", "schedule")
 )
-
-func init() {
-	metrics.Registry.MustRegister(timesTotal, lateness, wanted, found, held, next, savedSeconds)
-}
 
 func observeHandled(s *v1beta1.RecoverySchedule, handledTime schedules.Handled) {
 	timesTotal.WithLabelValues(s.Namespace, s.Name, string(handledTime.Due.Operation), string(handledTime.Outcome)).Inc()
@@ -59,12 +54,12 @@ func observeNews(s *v1beta1.RecoverySchedule, news schedules.News) {
 func (p *planPass) observePlan() {
 	seen, labels := &p.seen, []string{p.schedule.Namespace, p.schedule.Name, p.plan.Name}
 	if want, ok := p.table.Holding(seen.Now, seen.Since, seen.Pace); ok {
-		wanted.WithLabelValues(labels...).Set(flag(want == v1beta1.DirectionRebuild))
+		wanted.WithLabelValues(labels...).Set(ctrlopts.Flag(want == v1beta1.DirectionRebuild))
 	} else {
 		wanted.DeleteLabelValues(labels...)
 	}
-	found.WithLabelValues(labels...).Set(flag(seen.State == schedules.Up))
-	held.WithLabelValues(labels...).Set(flag(seen.Excused()))
+	found.WithLabelValues(labels...).Set(ctrlopts.Flag(seen.State == schedules.Up))
+	held.WithLabelValues(labels...).Set(ctrlopts.Flag(seen.Excused()))
 }
 
 func (u upcoming) observe(s *v1beta1.RecoverySchedule) {
@@ -91,11 +86,4 @@ func unobserve(namespace, name string) {
 	for _, g := range []*prometheus.GaugeVec{wanted, found, held, next} {
 		g.DeletePartialMatch(labels)
 	}
-}
-
-func flag(on bool) float64 {
-	if on {
-		return 1
-	}
-	return 0
 }

@@ -8,29 +8,24 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
 // The metrics that the alerts in deploy/alerts use.
 var (
-	planRecoverable = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_plan_recoverable", Help: "1 if the last check found no blocker for a rebuild, 0 if it found one. Absent if unknown.",
-	}, []string{"namespace", "plan"})
-	planBlockers = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_plan_blockers", Help: "Number of blockers and warnings that the last check found.",
-	}, []string{"namespace", "plan", "severity"})
-	planExpiry = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_plan_expiry_timestamp_seconds",
-		Help: "When something that the cluster needs expires. blocks is true if a rebuild fails after that.",
-	}, []string{"namespace", "plan", "subject", "blocks"})
+	planRecoverable = ctrlopts.Gauge("refloat_plan_recoverable",
+		"1 if the last check found no blocker for a rebuild, 0 if it found one. Absent if unknown.",
+		"namespace", "plan")
+	planBlockers = ctrlopts.Gauge("refloat_plan_blockers",
+		"Number of blockers and warnings that the last check found.",
+		"namespace", "plan", "severity")
+	planExpiry = ctrlopts.Gauge("refloat_plan_expiry_timestamp_seconds",
+		"When something that the cluster needs expires. blocks is true if a rebuild fails after that.",
+		"namespace", "plan", "subject", "blocks")
 )
-
-func init() { //nolint:gochecknoinits // the registry of controller-runtime is global
-	metrics.Registry.MustRegister(planRecoverable, planBlockers, planExpiry)
-}
 
 func observePlan(plan *v1beta1.RecoveryPlan, now time.Time) {
 	status, _ := verdict.Standing(plan, now)

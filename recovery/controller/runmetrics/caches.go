@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
 	toolscache "k8s.io/client-go/tools/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -12,16 +11,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
-var cachedObjects = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-	Name: "refloat_cached_objects", Help: "Number of objects of the management cluster that this process watches.",
-}, []string{"kind"})
+var cachedObjects = ctrlopts.Gauge("refloat_cached_objects",
+	"Number of objects of the management cluster that this process watches.",
+	"kind")
 
 func init() { //nolint:gochecknoinits // the registry of controller-runtime is global
-	metrics.Registry.MustRegister(append(memo.Metrics(), cachedObjects)...)
+	metrics.Registry.MustRegister(memo.Metrics()...)
 }
 
 // Caches counts the objects in the cache of a manager whose number grows with the fleet.

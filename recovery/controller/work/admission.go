@@ -6,32 +6,24 @@ import (
 	"slices"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Work with manifests needs much memory, so it is admitted while the estimates of all such work fit into a budget.
 
 var (
-	waitingWork = prometheus.NewGauge(prometheus.GaugeOpts{
-		Name: "refloat_admission_waiting_runs", Help: "Number of runs that wait for memory of the controller.",
-	})
-	admittedBytes = prometheus.NewGauge(prometheus.GaugeOpts{
-		Name: "refloat_admission_used_bytes", Help: "Estimated memory of the work that was admitted.",
-	})
-	budgetBytes = prometheus.NewGauge(prometheus.GaugeOpts{
-		Name: "refloat_admission_budget_bytes", Help: "Memory for the work of runs.",
-	})
+	waitingWork = ctrlopts.Gauge("refloat_admission_waiting_runs",
+		"Number of runs that wait for memory of the controller.").WithLabelValues()
+	admittedBytes = ctrlopts.Gauge("refloat_admission_used_bytes",
+		"Estimated memory of the work that was admitted.").WithLabelValues()
+	budgetBytes = ctrlopts.Gauge("refloat_admission_budget_bytes",
+		"Memory for the work of runs.").WithLabelValues()
 )
-
-func init() { //nolint:gochecknoinits // the registry of controller-runtime is global
-	metrics.Registry.MustRegister(waitingWork, admittedBytes, budgetBytes)
-}
 
 // demand is a request for memory.
 type demand struct {

@@ -3,28 +3,23 @@ package controller
 import (
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/recovery/detect"
 )
 
 var (
-	clusterDead = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_failover_cluster_dead",
-		Help: "1 from an outage until a cluster is verified or answers again, and while the cluster looks dead while the breaker is open.",
-	}, []string{"namespace", "policy"})
-	policyArmed = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_failover_armed", Help: "1 while an outage would start a run.",
-	}, []string{"namespace", "policy"})
-	runsRequested = prometheus.NewCounterVec(prometheus.CounterOpts{
-		Name: "refloat_failover_runs_total", Help: "Number of runs that the policy proposed or started.",
-	}, []string{"namespace", "policy"})
+	clusterDead = ctrlopts.Gauge("refloat_failover_cluster_dead",
+		"1 from an outage until a cluster is verified or answers again, and while the cluster looks dead while the breaker is open.",
+		"namespace", "policy")
+	policyArmed = ctrlopts.Gauge("refloat_failover_armed",
+		"1 while an outage would start a run.",
+		"namespace", "policy")
+	runsRequested = ctrlopts.Counter("refloat_failover_runs_total",
+		"Number of runs that the policy proposed or started.",
+		"namespace", "policy")
 )
-
-func init() { //nolint:gochecknoinits // the registry of controller-runtime is global
-	metrics.Registry.MustRegister(clusterDead, policyArmed, runsRequested)
-}
 
 func unobserve(namespace, name string) {
 	clusterDead.DeleteLabelValues(namespace, name)
@@ -34,11 +29,7 @@ func unobserve(namespace, name string) {
 
 func observe(policy *v1beta1.FailoverPolicy, d detect.Decision) {
 	set := func(g *prometheus.GaugeVec, on bool) {
-		value := 0.0
-		if on {
-			value = 1
-		}
-		g.WithLabelValues(policy.Namespace, policy.Name).Set(value)
+		g.WithLabelValues(policy.Namespace, policy.Name).Set(ctrlopts.Flag(on))
 	}
 	set(clusterDead, detect.Unresolved(policy) != nil)
 	set(policyArmed, meta.IsStatusConditionTrue(policy.Status.Conditions, v1beta1.ConditionArmed))
