@@ -90,6 +90,31 @@ func TestRealChartsOfFluxExample(t *testing.T) {
 	}
 }
 
+// TestRealChartsOfArgoCDExamples drills Argo CD's example applications from their root chart. The chart's own values
+// cannot give a yes: they also list examples that need plugins or Argo Rollouts, and some that are broken on purpose.
+func TestRealChartsOfArgoCDExamples(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(casetest.Published(t, "argocd-examples"))); err != nil {
+		t.Fatal(err)
+	}
+	values := []byte("applications:\n  - {name: helm-guestbook, destination: {namespace: helm}, tool: {helm: {releaseName: guestbook}}}\n")
+	for _, name := range []string{
+		"guestbook", "helm-hooks", "jsonnet-guestbook", "jsonnet-guestbook-tla",
+		"kustomize-guestbook", "pre-post-sync", "sock-shop", "sync-waves",
+	} {
+		values = fmt.Appendf(values, "  - {name: %[1]s, destination: {namespace: %[1]s}}\n", name)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "chosen.yaml"), values, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	c := corpus{cache: t.TempDir()}
+	c.linkPrograms(t)
+	said := c.mustTry(t, dir, "--values", "chosen.yaml")
+	if !bytes.Contains(said, []byte("Would come up: yes")) {
+		t.Errorf("the examples would not come up:\n%s", said)
+	}
+}
+
 // linkPrograms lets a drill use the control plane that make has put into the user's cache.
 func (c corpus) linkPrograms(t *testing.T) {
 	t.Helper()
