@@ -49,7 +49,7 @@ type stabilityWatch struct {
 // whose health can change. If the time limit is reached, it returns findings about the objects
 // that became unhealthy.
 func (s *stabilityWatch) settle(ctx context.Context) ([]Finding, error) {
-	watched := s.watchable()
+	watched := s.watchable(s.canFall)
 	sources := manifests.Lines(watched)
 	ctx, cancel := context.WithCancel(ctx)
 	group, inner := errgroup.WithContext(ctx)
@@ -130,14 +130,13 @@ func (s *stabilityWatch) unstable(w *stabilityCheck) []Finding {
 	return out
 }
 
-// watchable returns the resources of rendered objects whose health can change. The final
-// comparison checks whether the others still exist.
-func (s *stabilityWatch) watchable() []cluster.Resource {
+// watchable returns the resources of the rendered objects that matter.
+func (s *stabilityWatch) watchable(matters func(manifests.Object, cluster.Resource) bool) []cluster.Resource {
 	var out []cluster.Resource
 	added := map[string]bool{}
 	for _, o := range s.objects {
 		r, ok := s.kinds.Lookup(o.GroupVersionKind())
-		if rule, _ := unsought(o); rule != "" || !ok || !r.Listable || !r.Watchable || added[r.String()] || !s.canFall(o, r) {
+		if rule, _ := unsought(o); rule != "" || !ok || !r.Listable || !r.Watchable || added[r.String()] || !matters(o, r) {
 			continue
 		}
 		added[r.String()] = true
@@ -150,7 +149,7 @@ func (s *stabilityWatch) watchable() []cluster.Resource {
 	return out
 }
 
-// canFall reports whether an existing object can be unhealthy.
+// canFall reports whether an existing object can be unhealthy. The final comparison checks whether the others still exist.
 func (s *stabilityWatch) canFall(o manifests.Object, r cluster.Resource) bool {
 	ownKind := builtin.Lookup(r.GroupVersionKind().GroupKind()) == nil
 	if ownKind && r.StatusSubresource && !s.Simulated {

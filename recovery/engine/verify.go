@@ -16,6 +16,8 @@ type VerifySettings struct {
 	// objects must stay healthy.
 	Thorough  bool
 	StableFor time.Duration
+	// Patience is as in verify.Options.
+	Patience time.Duration
 	// AllChanges lists up to 200 fields of a changed object, not five.
 	AllChanges bool
 	// Expected objects are not extra.
@@ -54,8 +56,8 @@ func (e *engine) Verify(
 		Simulated: target.Simulated, Partial: e.Partial, Log: e.Log, Clock: e.Clock,
 		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor,
 		Expected: settings.Expected, Inventory: settings.Inventory, Confidential: rendered.Confidential, Unproven: unproven.Objects,
-		Makers: rendered.Makers,
-		Tell:   func(w verify.Wait) { onProgress(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
+		Makers: rendered.Makers, Patience: settings.Patience,
+		Tell: func(w verify.Wait) { onProgress(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
 	})
 	if err != nil {
 		return nil, err
