@@ -23,17 +23,20 @@ func Offline(ctx context.Context, objects []manifests.Object, o Options) ([]mani
 	l := local{o}
 	verdicts := make([]verdict, len(objects))
 	custom, others := split(objects)
-	var group errgroup.Group
+	group, checking := errgroup.WithContext(ctx) // a helper that does not work must not be started again for each object
 	group.SetLimit(parallelCalls)
 	for _, kind := range custom {
-		group.Go(func() error { return l.checkCustom(ctx, kind, objects, verdicts) })
+		group.Go(func() error { return l.checkCustom(checking, kind, objects, verdicts) })
 	}
 	for _, i := range others {
 		if objects[i].GroupKind() == index.CRD {
 			continue
 		}
 		group.Go(func() (err error) {
-			verdicts[i], _, err = l.check(ctx, objects[i])
+			if checking.Err() != nil {
+				return nil
+			}
+			verdicts[i], _, err = l.check(checking, objects[i])
 			return err
 		})
 	}
