@@ -10,6 +10,9 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/go-logr/logr"
+	"k8s.io/klog/v2"
+
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -23,7 +26,8 @@ func runProcess() int {
 	// A second interrupt ends the process immediately.
 	context.AfterFunc(ctx, stop)
 	env := cli.Env{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv}
-	log.SetOutput(io.Discard) // Helm and kustomize warn there, without a file and sometimes with a value
+	log.SetOutput(io.Discard)      // Helm and kustomize warn there, without a file and sometimes with a value
+	klog.SetLogger(logr.Discard()) // client-go logs each watch that ends. The commands that have a log replace this
 	defer filterStderr()()
 	return execute(ctx, os.Args[1:], env)
 }

@@ -86,8 +86,9 @@ func TLSConfig(server string, ca, certificate, key []byte) (*tls.Config, error) 
 // retries after temporary errors and logs nothing. Close its idle connections after use.
 func NewClient(o Options) *retryablehttp.Client {
 	c := retrying(NewPlainClient(o))
+	c.HTTPClient.Transport = patientTransport{newTransport(o)}
 	c.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
-		if _, ok := errors.AsType[Refusal](err); ok {
+		if _, ok := errors.AsType[Refusal](err); ok || errors.Is(err, errSilent) {
 			return false, err
 		}
 		return retryablehttp.DefaultRetryPolicy(ctx, response, err)
@@ -98,6 +99,18 @@ func NewClient(o Options) *retryablehttp.Client {
 // NewPlainClient is like NewClient, but does not retry. It is for libraries that have their own
 // retries, and for RetryReads.
 func NewPlainClient(o Options) *http.Client {
+	return &http.Client{
+		Transport: newTransport(o),
+		CheckRedirect: func(_ *http.Request, via []*http.Request) error {
+			if len(via) > maxRedirects {
+				return Refusal(fmt.Sprintf("more than %d redirects", maxRedirects))
+			}
+			return nil
+		},
+	}
+}
+
+func newTransport(o Options) *http.Transport {
 	d := &Dialer{}
 	proxy := d.Proxy
 	if o.Proxy != nil {
@@ -108,21 +121,13 @@ func NewPlainClient(o Options) *http.Client {
 	if config == nil {
 		config = &tls.Config{MinVersion: tls.VersionTLS12}
 	}
-	return &http.Client{
-		Transport: &http.Transport{
-			Proxy:                 proxy,
-			DialContext:           d.DialContext,
-			TLSClientConfig:       config,
-			TLSHandshakeTimeout:   ConnectTimeout,
-			ResponseHeaderTimeout: time.Minute,
-			ForceAttemptHTTP2:     true,
-			MaxIdleConnsPerHost:   2,
-		},
-		CheckRedirect: func(_ *http.Request, via []*http.Request) error {
-			if len(via) > maxRedirects {
-				return Refusal(fmt.Sprintf("more than %d redirects", maxRedirects))
-			}
-			return nil
-		},
+	return &http.Transport{
+		Proxy:                 proxy,
+		DialContext:           d.DialContext,
+		TLSClientConfig:       config,
+		TLSHandshakeTimeout:   ConnectTimeout,
+		ResponseHeaderTimeout: time.Minute,
+		ForceAttemptHTTP2:     true,
+		MaxIdleConnsPerHost:   2,
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	runcmd "github.com/refloat-dev/refloat/cmd/refloat/internal/run"
 	sandboxcmd "github.com/refloat-dev/refloat/cmd/refloat/internal/sandbox"
+	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/internal/release"
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
@@ -155,8 +156,12 @@ func (o *tryOptions) inWorkDir(ctx context.Context, env cli.Env, do func(context
 	return errors.Join(err, remove())
 }
 
+// patience is how long refloat try waits for a server that sends nothing. docs/start/try.md states it.
+const patience = 20 * time.Second
+
 // try lints and drills the clusters of a directory.
 func (r *tryCall) try(ctx context.Context, args []string) (err error) {
+	ctx = httpclient.WithPatience(ctx, patience)
 	if r.trial.Tree, err = r.open(args); err != nil {
 		return cli.BadInput(err)
 	}
