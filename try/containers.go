@@ -16,7 +16,8 @@ type Sandbox struct {
 	// Placeholders is true if a bootstrap Secret does not have its real content.
 	Placeholders bool
 	// Keyless is true if the same is so for encrypted values, which can be in any field.
-	Keyless bool
+	Keyless  bool
+	Services Services
 }
 
 // addUnpulled records the images that could not be pulled. Hooks are only in the waves of a report.

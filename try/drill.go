@@ -1,12 +1,11 @@
 package try
 
 import (
-	"cmp"
 	"context"
 	"errors"
+	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -21,7 +20,7 @@ import (
 // Planes starts empty clusters on this machine.
 type Planes interface {
 	// Start returns when the cluster and its nodes are ready.
-	Start(ctx context.Context, name string) (*rest.Config, error)
+	Start(ctx context.Context, name string, serviceRanges []string) (*rest.Config, error)
 	// Remove also succeeds for a cluster that has not started.
 	Remove(ctx context.Context, name string) error
 }
@@ -33,6 +32,8 @@ type drillRun struct {
 	plan    *v1beta1.RecoveryPlan
 	options gitops.Options
 	planes  Planes
+	// ranges are those for Services.
+	ranges []string
 
 	engine   engine.Engine
 	secrets  []engine.BootstrapSecret
@@ -50,12 +51,13 @@ func (d *drillRun) run(ctx context.Context) *report.Report {
 		Simulated: !d.trial.Sandbox.Containers, StartedAt: &began, Waves: []report.Wave{},
 	}
 	d.report = r
-	succeeded := d.phase(ctx, v1beta1.PhasePreflight, d.render) &&
-		d.phase(ctx, v1beta1.PhaseProvision, d.provision) &&
-		d.phase(ctx, v1beta1.PhaseWaves, d.apply) &&
-		d.phase(ctx, v1beta1.PhaseVerify, d.verify)
+	for _, phase := range recovery.Sequence(&v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: r.Operation}}) {
+		if do := d.work(phase); do != nil && r.Failure == nil {
+			d.phase(ctx, phase, do)
+		}
+	}
 	r.FinishedAt = new(time.Now().UTC())
-	if succeeded {
+	if r.Failure == nil {
 		r.Result, r.Outcome = v1beta1.ResultSucceeded, v1beta1.DrillSucceeded
 		r.RecoveryTimeSeconds = new(r.FinishedAt.Sub(began).Seconds())
 	}
@@ -63,8 +65,27 @@ func (d *drillRun) run(ctx context.Context) *report.Report {
 	return r
 }
 
-// phase records and prints one phase, and reports whether it succeeded.
-func (d *drillRun) phase(ctx context.Context, name v1beta1.Phase, do func(context.Context) (message string, err error)) bool {
+// step does the work of a phase, and returns its message for the report.
+type step func(context.Context) (message string, err error)
+
+// work returns nil for a phase that has nothing to do without a management cluster.
+func (d *drillRun) work(phase v1beta1.Phase) step {
+	switch phase {
+	case v1beta1.PhasePreflight:
+		return d.render
+	case v1beta1.PhaseProvision:
+		return d.provision
+	case v1beta1.PhaseWaves:
+		return d.apply
+	case v1beta1.PhaseVerify:
+		return d.verify
+	default:
+		return nil
+	}
+}
+
+// phase records and prints one phase.
+func (d *drillRun) phase(ctx context.Context, name v1beta1.Phase, do step) {
 	began, mark := time.Now().UTC(), "✔"
 	message, err := do(ctx)
 	if err != nil {
@@ -77,7 +98,6 @@ func (d *drillRun) phase(ctx context.Context, name v1beta1.Phase, do func(contex
 	if ctx.Err() == nil {
 		d.trial.Say("%s %-10s %7s  %s", mark, name, text.Seconds(took), redact.Printable(text.Line(message, 2000)))
 	}
-	return err == nil
 }
 
 func (d *drillRun) render(ctx context.Context) (message string, err error) {
@@ -111,14 +131,14 @@ func (d *drillRun) render(ctx context.Context) (message string, err error) {
 }
 
 func (d *drillRun) provision(ctx context.Context) (string, error) {
-	config, err := d.planes.Start(ctx, d.plan.Name)
+	config, err := d.planes.Start(ctx, d.plan.Name, d.ranges)
 	if err != nil {
 		return "", err
 	}
 	ours := func(context.Context) error { return nil } // only this process has the keys of the cluster
 	d.target = engine.Target{Config: config, Guard: ours, Simulated: d.report.Simulated}
 	version := d.plan.Spec.Cluster.Variables["KUBERNETES_VERSION"]
-	return "Kubernetes " + version, d.engine.WriteBootstrapSecrets(ctx, d.target, d.secrets)
+	return "Kubernetes " + version + ", Services in " + strings.Join(d.ranges, " and "), d.engine.WriteBootstrapSecrets(ctx, d.target, d.secrets)
 }
 
 func (d *drillRun) apply(ctx context.Context) (string, error) {
@@ -130,23 +150,19 @@ func (d *drillRun) apply(ctx context.Context) (string, error) {
 
 // verify compares until the cluster matches, because controllers can still write after the objects are healthy.
 func (d *drillRun) verify(ctx context.Context) (string, error) {
-	settings := engine.VerifySettings{Expected: gitops.IDs(d.options.BootstrapSecrets)}
-	var last error
-	limit := max(recovery.WaveTimeout(d.plan.Spec), time.Minute)
-	err := wait.PollUntilContextTimeout(ctx, 2*time.Second, limit, true, func(ctx context.Context) (bool, error) {
-		v, err := d.engine.Verify(ctx, d.rendered, d.target, settings, d.showProgress)
-		if err == nil {
-			d.report.Verification, err = v.Verification, errors.New(report.Mismatch(v.Verification, len(d.rendered.State)))
-		}
-		if ctx.Err() == nil {
-			last = err
-		}
-		return d.report.Verification.Matches(), nil
-	})
-	if err != nil {
-		return "", cmp.Or(last, err)
+	settings := engine.VerifySettings{
+		Expected: gitops.IDs(d.options.BootstrapSecrets),
+		Patience: max(recovery.WaveTimeout(d.plan.Spec), time.Minute),
 	}
-	return d.report.Verification.Verdict(), nil
+	v, err := d.engine.Verify(ctx, d.rendered, d.target, settings, d.showProgress)
+	if err != nil {
+		return "", err
+	}
+	d.report.Verification = v.Verification
+	if !v.Matches() {
+		return "", errors.New(report.Mismatch(v.Verification, len(d.rendered.State)))
+	}
+	return v.Verdict(), nil
 }
 
 func (d *drillRun) showProgress(p engine.ApplyProgress) {

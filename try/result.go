@@ -167,7 +167,9 @@ func (c *Cluster) addFailed(o report.Object, kubernetes string, complete bool) b
 	message, certain := c.Sandbox.broken(o, complete)
 	if c.Sandbox.refused(o, complete) {
 		message, certain = fmt.Sprintf("Kubernetes %s refuses %s: %s", kubernetes, o.ID, o.Message), !c.Sandbox.Keyless
-		if !certain {
+		if caveat := c.Sandbox.Services.caveat(o.Message); caveat != "" {
+			message, certain = message+". The sandbox may be the reason: "+caveat, false
+		} else if !certain {
 			message += ". A placeholder for an encrypted value may be the reason; pass the key with --bootstrap-file"
 		}
 	}

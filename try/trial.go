@@ -157,8 +157,12 @@ func (t *Trial) Plan(c *Cluster, version string) (plan *v1beta1.RecoveryPlan, om
 	request := t.drills[c]
 	request.URL, request.Timeout, request.Egress = "file://"+t.repository(), t.Timeout, t.Sandbox.Egress
 	request.Cluster = v1beta1.ClusterTemplate{
-		Path:      ClusterFile,
-		Variables: map[string]string{"KUBERNETES_VERSION": version, "NODE_RUNTIME": string(runtime)},
+		Path: ClusterFile,
+		Variables: map[string]string{
+			"KUBERNETES_VERSION": version,
+			"NODE_RUNTIME":       string(runtime),
+			"SERVICE_RANGES":     `["` + strings.Join(servicesOf(request.Objects).Ranges, `", "`) + `"]`,
+		},
 	}
 	return Plan(request)
 }
@@ -198,11 +202,13 @@ func (t *Trial) drill(ctx context.Context, planes Planes, c *Cluster, version st
 		t.Say("drill of %s", c.Name())
 	}
 	plan, omitted := t.Plan(c, version)
-	c.DrillReport = (&drillRun{trial: t, plan: plan, options: t.drills[c].Options, planes: planes}).run(ctx)
+	c.Sandbox = t.Sandbox
+	c.Sandbox.Services = servicesOf(t.drills[c].Objects)
+	run := &drillRun{trial: t, plan: plan, options: t.drills[c].Options, planes: planes, ranges: c.Sandbox.Services.Ranges}
+	c.DrillReport = run.run(ctx)
 	if err := cmp.Or(context.Cause(ctx), planes.Remove(ctx, plan.Name)); err != nil {
 		return err
 	}
-	c.Sandbox = t.Sandbox
 	c.Sandbox.Keyless = c.keyless() &&
 		slices.ContainsFunc(t.drills[c].Objects, func(o manifests.Object) bool { return render.Sealed(o.Object) })
 	c.Sandbox.Placeholders = c.Sandbox.Placeholders || c.Sandbox.Keyless || len(t.config.Assume.Secrets) > 0

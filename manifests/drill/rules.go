@@ -1,7 +1,6 @@
 package drill
 
 import (
-	"cmp"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -22,13 +21,6 @@ func service(d *draft, i int) {
 	uncloud(d, i)
 	if d.drop(i, "spec", "externalIPs") {
 		d.record(i, "LoadBalancer", "loses spec.externalIPs", "these addresses belong to the real cluster")
-	}
-	spec := nested.Map(d.objects[i].Object, "spec")
-	address := cmp.Or(append(nested.Strings(spec, "clusterIPs"), nested.String(spec, "clusterIP"))...)
-	if d.o.Temporary && address != "" && address != "None" {
-		d.drop(i, "spec", "clusterIP")
-		d.drop(i, "spec", "clusterIPs")
-		d.record(i, "Address", "loses its fixed cluster IP", "the sandbox has another range for Services than the real cluster")
 	}
 	if nested.String(d.objects[i].Object, "spec", "type") != "LoadBalancer" {
 		return

@@ -34,6 +34,7 @@ var (
 	RuntimeClass       = schema.ParseGroupKind("RuntimeClass.node.k8s.io")
 	Secret             = schema.ParseGroupKind("Secret")
 	Service            = schema.ParseGroupKind("Service")
+	ServiceCIDR        = schema.ParseGroupKind("ServiceCIDR.networking.k8s.io")
 	ServiceAccount     = schema.ParseGroupKind("ServiceAccount")
 	StatefulSet        = schema.ParseGroupKind("StatefulSet.apps")
 	StorageClass       = schema.ParseGroupKind("StorageClass.storage.k8s.io")

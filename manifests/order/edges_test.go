@@ -178,6 +178,10 @@ func TestEdges(t *testing.T) {
 				"StatefulSet.apps default/db after StorageClass.storage.k8s.io fast: StorageClass (Inferred Applied)",
 			},
 		},
+		"a fixed address after the ranges": {
+			objects: docs(meta("v1", "Service", "dns")+"spec: {clusterIP: 10.43.0.10}", service, cluster("networking.k8s.io/v1", "ServiceCIDR", "more")),
+			edges:   []string{"Service default/dns after ServiceCIDR.networking.k8s.io more: range of addresses (Inferred Ready)"},
+		},
 		"ingress class": {
 			objects: docs(meta("networking.k8s.io/v1", "Ingress", "web")+"spec: {ingressClassName: nginx}", cluster("networking.k8s.io/v1", "IngressClass", "nginx")),
 			edges:   []string{"Ingress.networking.k8s.io default/web after IngressClass.networking.k8s.io nginx: IngressClass (Inferred Applied)"},

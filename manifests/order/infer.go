@@ -30,6 +30,7 @@ func infer(s *set, g *draft, declared *declaredOrder) {
 	storage(s, g)
 	restores(s, g)
 	ingresses(s, g)
+	serviceRanges(s, g)
 	namespaceLimits(s, g)
 	admissionPolicies(s, g)
 	enginePolicies(s, g)
@@ -83,6 +84,17 @@ func storage(s *set, g *draft) {
 		}
 		if volume := nested.String(it.Spec, "volumeName"); volume != "" {
 			g.prefer(it.At, s.find(index.Volume, "", volume), Applied, reference, "volume")
+		}
+	}
+}
+
+// serviceRanges makes Services wait for the ServiceCIDRs. The API server refuses a fixed address outside of its ranges.
+func serviceRanges(s *set, g *draft) {
+	for _, cidr := range s.OfKind(index.ServiceCIDR) {
+		for _, it := range s.OfKind(index.Service) {
+			if ip := nested.String(it.Spec, "clusterIP"); ip != "None" && (ip != "" || it.Spec["clusterIPs"] != nil) {
+				g.prefer(it.At, cidr.At, Ready, reference, "range of addresses")
+			}
 		}
 	}
 }

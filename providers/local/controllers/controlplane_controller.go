@@ -77,7 +77,8 @@ func (r *controlPlaneReconciler) Reconcile(ctx context.Context, request reconcil
 		if !controlPlane.DeletionTimestamp.IsZero() {
 			return reconcile.Result{}, r.delete(ctx, controlPlane, key)
 		}
-		return r.normal(ctx, controlPlane, endpointOf(cluster, local), runsContainers(local), key)
+		want := fleet.Want{Containers: runsContainers(local), ServiceRanges: cluster.Spec.ClusterNetwork.Services.CIDRBlocks}
+		return r.normal(ctx, controlPlane, endpointOf(cluster, local), want, key)
 	})
 }
 
@@ -85,7 +86,7 @@ func (r *controlPlaneReconciler) normal(
 	ctx context.Context,
 	controlPlane *controlplanev1.LocalControlPlane,
 	endpoint controlplane.Endpoint,
-	containers bool,
+	want fleet.Want,
 	key types.NamespacedName,
 ) (reconcile.Result, error) {
 	controlPlane.Status.ExternalManagedControlPlane = new(true)
@@ -101,7 +102,8 @@ func (r *controlPlaneReconciler) normal(
 		return reconcile.Result{}, err
 	}
 	// Create the kubeconfig only after the CA keys were checked against the data directory.
-	err = r.planes.Ensure(key, fleet.Want{Authorities: authorities, Port: endpoint.Port, Containers: containers})
+	want.Authorities, want.Port = authorities, endpoint.Port
+	err = r.planes.Ensure(key, want)
 	if errors.Is(err, fleet.ErrForeignState) {
 		conditions.Set(controlPlane, condition(controlplanev1.AvailableCondition, metav1.ConditionFalse,
 			controlplanev1.ForeignStateReason, bounded(err.Error())))

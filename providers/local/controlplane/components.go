@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strconv"
+	"strings"
 
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
@@ -21,12 +22,11 @@ const (
 	nodes             = "nodes"
 )
 
-// ServiceRange has the addresses of the Services of every cluster.
+// ServiceRange has the addresses of the Services of a cluster without Options.ServiceRanges.
 const ServiceRange = "10.96.0.0/16"
 
 const (
-	loopback  = "127.0.0.1"
-	serviceIP = "10.96.0.1"
+	loopback = "127.0.0.1"
 
 	// etcdSocket is relative to the directory of the control plane, in which etcd and the API
 	// server run. The path of a socket can have at most 107 bytes. etcd requires the format
@@ -138,7 +138,7 @@ func (s specs) apiServer() []string {
 	args := []string{
 		"--etcd-servers=unix://" + etcdSocket,
 		"--bind-address=" + loopback, "--secure-port=" + strconv.Itoa(s.endpoint.Port),
-		"--service-cluster-ip-range=" + ServiceRange,
+		"--service-cluster-ip-range=" + strings.Join(s.options.ServiceRanges, ","),
 		"--authorization-mode=Node,RBAC", "--enable-admission-plugins=NodeRestriction",
 		"--allow-privileged=true", "--profiling=false",
 		"--tls-cert-file=pki/apiserver.crt", "--tls-private-key-file=pki/apiserver.key",

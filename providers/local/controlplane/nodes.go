@@ -56,6 +56,8 @@ type Identity struct {
 	Name        string
 	Endpoint    Endpoint
 	Authorities *Authorities
+	// Services is the range of their IPv4 addresses.
+	Services string
 }
 
 // ReadIdentity returns the identity of the control plane in dir.
@@ -65,7 +67,7 @@ func ReadIdentity(dir string) (Identity, error) {
 		return Identity{}, err
 	}
 	a, err := ReadAuthorities(dir)
-	return Identity{Name: s.Name, Endpoint: s.Endpoint, Authorities: a}, err
+	return Identity{Name: s.Name, Endpoint: s.Endpoint, Authorities: a, Services: s.Services}, err
 }
 
 // NodeCredentials returns the certificates and kubeconfigs for the programs of a node, by file name.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -37,7 +37,11 @@ var (
 
 // pki is the directory with the keys and certificates of a control plane. Components get paths
 // relative to the directory of the control plane.
-type pki struct{ dir string }
+type pki struct {
+	dir string
+	// serviceIP is the address of the Service kubernetes. Only issue needs it.
+	serviceIP netip.Addr
+}
 
 // leaves identifies the inputs of the certificates in the directory.
 type leaves struct {
@@ -67,7 +71,7 @@ func (k pki) authorities(name string, wanted *Authorities, now time.Time) (*Auth
 
 // ReadAuthorities returns the CA keys of the control plane in dir, or fs.ErrNotExist.
 func ReadAuthorities(dir string) (*Authorities, error) {
-	return pki{filepath.Join(dir, "pki")}.load()
+	return pki{dir: filepath.Join(dir, "pki")}.load()
 }
 
 func (k pki) load() (*Authorities, error) {
@@ -113,7 +117,7 @@ func (k pki) issue(a *Authorities, cluster string, e Endpoint, now time.Time) (s
 }
 
 func (k pki) files(a *Authorities, cluster string, e Endpoint, now time.Time) (map[string][]byte, error) {
-	server, err := a.ServerPair("kube-apiserver", now, net.ParseIP(serviceIP))
+	server, err := a.ServerPair("kube-apiserver", now, k.serviceIP.AsSlice())
 	if err != nil {
 		return nil, err
 	}

@@ -3,6 +3,7 @@ package controlplane
 import (
 	"crypto/x509"
 	"encoding/pem"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"testing"
@@ -137,7 +138,7 @@ func issued(t *testing.T, k pki, wanted *Authorities, e Endpoint, now time.Time)
 }
 
 func TestCertificatesAreKeptUntilTheyMustChange(t *testing.T) {
-	k := pki{t.TempDir()}
+	k := pki{dir: t.TempDir(), serviceIP: netip.MustParseAddr("10.96.0.1")}
 	first, ca := issued(t, k, nil, testEndpoint, testTime)
 	if again, _ := issued(t, k, nil, testEndpoint, testTime.Add(24*time.Hour)); again != first {
 		t.Error("the certificates were recreated after one day")
@@ -166,7 +167,7 @@ func TestCertificatesAreKeptUntilTheyMustChange(t *testing.T) {
 }
 
 func TestInterruptedIssueIsRepeated(t *testing.T) {
-	k := pki{t.TempDir()}
+	k := pki{dir: t.TempDir(), serviceIP: netip.MustParseAddr("10.96.0.1")}
 	issued(t, k, nil, testEndpoint, testTime)
 	for _, name := range []string{"leaves.json", "apiserver.crt"} {
 		if err := os.Remove(filepath.Join(k.dir, name)); err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"slices"
@@ -53,6 +54,9 @@ func (o *Options) complete() error {
 	case slices.Contains(componentsOf(o.Role), kwok) && o.Binaries.Kwok == "":
 		return errors.New("the path of the kwok program is empty")
 	}
+	if len(o.ServiceRanges) == 0 {
+		o.ServiceRanges = []string{ServiceRange}
+	}
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
@@ -64,6 +68,10 @@ func open(ctx context.Context, o Options) (*Plane, error) {
 	if err := o.complete(); err != nil {
 		return nil, err
 	}
+	services, err := netip.ParsePrefix(o.ServiceRanges[0])
+	if err != nil {
+		return nil, fmt.Errorf("read the range for Services: %w", err)
+	}
 	dir, lock, err := lockNewDir(ctx, o.Dir)
 	if err != nil {
 		return nil, err
@@ -74,7 +82,7 @@ func open(ctx context.Context, o Options) (*Plane, error) {
 	if err != nil {
 		return nil, err
 	}
-	keys := pki{filepath.Join(o.Dir, "pki")}
+	keys := pki{dir: filepath.Join(o.Dir, "pki"), serviceIP: services.Masked().Addr().Next()}
 	for _, dir := range []string{keys.dir, filepath.Join(o.Dir, "log")} {
 		if err := os.MkdirAll(dir, 0o700); err != nil {
 			return nil, err
@@ -99,7 +107,7 @@ func open(ctx context.Context, o Options) (*Plane, error) {
 	if err := p.writeConfigs(); err != nil {
 		return nil, err
 	}
-	return p, writeState(o.Dir, state{Name: o.Name, Role: o.Role, Endpoint: endpoint})
+	return p, writeState(o.Dir, state{Name: o.Name, Role: o.Role, Endpoint: endpoint, Services: services.String()})
 }
 
 func (p *Plane) writeConfigs() error {

@@ -22,7 +22,9 @@ type state struct {
 	Name     string   `json:"name"`
 	Role     Role     `json:"role"`
 	Endpoint Endpoint `json:"endpoint"`
-	Stopped  bool     `json:"stopped,omitempty"`
+	// Services is the first of Options.ServiceRanges.
+	Services string `json:"services,omitempty"`
+	Stopped  bool   `json:"stopped,omitempty"`
 }
 
 func statePath(dir string) string { return filepath.Join(dir, "plane.json") }

@@ -67,6 +67,8 @@ type Options struct {
 	// If they differ from those in Dir, all certificates are recreated and the components are
 	// restarted.
 	Authorities *Authorities
+	// ServiceRanges have the addresses of Services: a CIDR for IPv4, and optionally one for IPv6. Empty means ServiceRange.
+	ServiceRanges []string
 	// Early makes Start return when the API server serves administrators. The API server creates
 	// its default roles and priority classes a second later. Only then it is ready, and Run starts
 	// the controller manager.

@@ -92,12 +92,14 @@ type router struct {
 	Settings
 	apiPort  string
 	proxyURL string
+	// services is the range of their addresses.
+	services string
 }
 
 // startRouter creates the network and serves its connections to this machine until ctx ends. It calls
 // failed if the route out breaks later.
-func startRouter(ctx context.Context, s Settings, api controlplane.Endpoint, failed func(error)) (*router, error) {
-	r := &router{Settings: s, apiPort: strconv.Itoa(api.Port)}
+func startRouter(ctx context.Context, s Settings, plane controlplane.Identity, failed func(error)) (*router, error) {
+	r := &router{Settings: s, apiPort: strconv.Itoa(plane.Endpoint.Port), services: plane.Services}
 	err := onThread(func() (err error) {
 		if err = unix.Unshare(unix.CLONE_NEWNET); err == nil {
 			r.File, err = os.Open("/proc/thread-self/ns/net")
@@ -187,7 +189,7 @@ func (r *router) connect(ctx context.Context, s slot, pid int) error {
 	}
 	defer file.Close()
 	ns, link := netns{file}, linkOf(s)
-	routes := []string{clusterRange, controlplane.ServiceRange}
+	routes := []string{clusterRange, r.services}
 	if r.Egress {
 		routes = []string{"default"}
 	}

@@ -65,7 +65,7 @@ func runCluster(ctx context.Context, o options, log logr.Logger) error {
 	caller := ctx
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	if c.router, err = startRouter(ctx, o.Settings, c.identity.Endpoint, cancel); err != nil {
+	if c.router, err = startRouter(ctx, o.Settings, c.identity, cancel); err != nil {
 		return fmt.Errorf("create the network of the cluster: %w", err)
 	}
 	c.watch(ctx, cache.NewListWatchFromClient(core.RESTClient(), "nodes", "", fields.Everything()))

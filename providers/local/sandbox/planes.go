@@ -57,7 +57,7 @@ func OpenPlanes(ctx context.Context, o Options) (*Planes, error) {
 
 // Start starts a cluster like that of ClusterTemplate, and returns access to it when its nodes are ready. Call it for
 // one cluster at a time.
-func (p *Planes) Start(ctx context.Context, name string) (*rest.Config, error) {
+func (p *Planes) Start(ctx context.Context, name string, serviceRanges []string) (*rest.Config, error) {
 	ctx, cancel := context.WithTimeout(ctx, planeTimeout)
 	defer cancel()
 	key := types.NamespacedName{Name: name}
@@ -69,7 +69,8 @@ func (p *Planes) Start(ctx context.Context, name string) (*rest.Config, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := p.fleet.Ensure(key, fleet.Want{Authorities: authorities, Port: endpoint.Port, Containers: p.containers}); err != nil {
+	want := fleet.Want{Authorities: authorities, Port: endpoint.Port, Containers: p.containers, ServiceRanges: serviceRanges}
+	if err := p.fleet.Ensure(key, want); err != nil {
 		return nil, err
 	}
 	pool := workload.Pool{Cluster: "default/" + name, Count: 3, Zones: []string{"a", "b", "c"}}

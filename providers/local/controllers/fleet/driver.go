@@ -85,7 +85,7 @@ func (r *Real) Start(ctx context.Context, dir, name string, want Want) (Plane, e
 		}
 	}
 	plane, err := controlplane.Start(ctx, controlplane.Options{
-		Dir: dir, Name: name, Role: role, Early: true, Nodes: r.Nodes,
+		Dir: dir, Name: name, Role: role, Early: true, Nodes: r.Nodes, ServiceRanges: want.ServiceRanges,
 		Binaries: r.Binaries, Authorities: want.Authorities, AuditPolicy: r.AuditPolicy,
 		Clock: r.Clock, Log: r.Log.WithValues("cluster", name),
 	})

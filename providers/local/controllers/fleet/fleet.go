@@ -68,6 +68,8 @@ type Want struct {
 	Port int
 	// Containers is true if the nodes run containers.
 	Containers bool
+	// ServiceRanges are as in controlplane.Options.
+	ServiceRanges []string
 }
 
 // Options configure a fleet. StateDir and Driver are required.
