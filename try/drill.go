@@ -3,6 +3,7 @@ package try
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"time"
 
@@ -40,6 +41,8 @@ type drillRun struct {
 	rendered *engine.Rendered
 	target   engine.Target
 	report   *report.Report
+	// name is that of the current phase.
+	name v1beta1.Phase
 }
 
 // run carries out the phases until one fails, and returns the report.
@@ -84,19 +87,21 @@ func (d *drillRun) work(phase v1beta1.Phase) step {
 	}
 }
 
-// phase records and prints one phase.
+// phase records and shows one phase.
 func (d *drillRun) phase(ctx context.Context, name v1beta1.Phase, do step) {
-	began, mark := time.Now().UTC(), "✔"
+	began := time.Now().UTC()
+	d.name = name
+	d.showProgress(engine.ApplyProgress{})
 	message, err := do(ctx)
 	if err != nil {
-		mark, message = "✗", err.Error()
+		message = err.Error()
 		d.report.Failure = &v1beta1.Failure{Phase: name, Reason: v1beta1.ReasonFailed, Message: message}
 	}
 	took := time.Since(began)
 	d.report.Phases = append(d.report.Phases,
 		report.Phase{Name: name, StartedAt: began, FinishedAt: new(began.Add(took)), Seconds: took.Seconds(), Message: message})
-	if ctx.Err() == nil {
-		d.trial.Say("%s %-10s %7s  %s", mark, name, text.Seconds(took), redact.Printable(text.Line(message, 2000)))
+	if err == nil && d.trial.Sandbox.Containers { // with them, a phase can take minutes
+		d.trial.done("✔", string(name), began, message)
 	}
 }
 
@@ -166,7 +171,9 @@ func (d *drillRun) verify(ctx context.Context) (string, error) {
 }
 
 func (d *drillRun) showProgress(p engine.ApplyProgress) {
-	if show := d.trial.Progress; show != nil && p.Waiting != "" {
-		show("waiting for " + p.Waiting)
+	line := fmt.Sprintf("Drill of %s: %s", d.plan.Name, d.name)
+	if p.Waiting != "" {
+		line += ", waiting for " + p.Waiting
 	}
+	d.trial.Progress(redact.Printable(line))
 }

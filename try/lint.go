@@ -16,7 +16,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
-	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source/chart"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
@@ -254,11 +253,10 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 		c.Values = append(c.Values, now.target.Values[p]...)
 	}
 	t.Clusters = append(t.Clusters, c)
-	mark := map[Verdict]string{No: "✗", Unknown: "?", Probably: "✔"}[c.Verdict]
 	if c.Verdict == Probably {
 		t.drills[c] = Request{Name: t.uniqueName(paths[0]), Paths: paths, Objects: now.Objects, Options: forDrill(t.options(now.target), now)}
 	}
-	t.Say("%s %-10s %7s  %s", mark, "Lint", text.Seconds(time.Since(began)), redact.Printable(text.Line(c.Name(), 2000)))
+	t.done(marks[c.Verdict], "Lint", began, c.Name())
 	t.warn(now.Warnings)
 }
 

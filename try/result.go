@@ -63,6 +63,8 @@ type Cluster struct {
 	unread []lint.Finding
 	// blank is true if no object was rendered.
 	blank bool
+	// unreached is true if an interrupt came before the end of its lint.
+	unreached bool
 }
 
 // Drill is the summary of a drill that succeeded.
@@ -71,6 +73,8 @@ type Drill struct {
 	Seconds     float64 `json:"recoveryTimeSeconds"`
 	Matched     int     `json:"matched"`
 	NotProvable int     `json:"notProvable"`
+	// Omitted counts the objects whose CRDs the sandbox does not have.
+	Omitted int `json:"objectsWithoutCRD,omitempty"`
 	// Containers is true if the nodes ran containers.
 	Containers bool `json:"containers,omitempty"`
 	// Reclassed counts the claims that got the default StorageClass in place of one from outside of the repository.
@@ -125,12 +129,15 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 			Seconds:     *r.RecoveryTimeSeconds,
 			Matched:     v.Matched,
 			NotProvable: v.NotProvable,
+			Omitted:     omitted,
 			Containers:  c.Sandbox.Containers,
 		}
 		c.Drill.Reclassed, c.Drill.OnAnyNode = changes(r, drill.StorageClassRule), changes(r, drill.NodesRule)
 		c.Drill.Keyless = c.Sandbox.Keyless
-		if omitted > 0 {
-			c.Gaps = append(c.Gaps, "the drill left out "+text.Count(omitted, "object")+" with CRDs from elsewhere")
+		// The user can add a CRD that is missing, but not one that an operator or the distribution installs.
+		missing := slices.ContainsFunc(c.unread, func(f lint.Finding) bool { return f.Rule == manifests.MissingDefinition })
+		if omitted > 0 && missing && len(c.Gaps) == 0 {
+			c.Gaps = append(c.Gaps, leftOut(omitted))
 		}
 		return
 	}
@@ -251,6 +258,8 @@ func (c *Cluster) Answer() string {
 		if len(c.Gaps) > 0 {
 			answer += "; also, " + strings.Join(c.Gaps, ", and ")
 		}
+	case c.unreached:
+		answer += ", because its check was interrupted"
 	case c.Verdict == Unknown && c.blank:
 		answer += ", because nothing could be checked"
 	case c.Verdict == Unknown:
@@ -270,24 +279,36 @@ func (c *Cluster) Incomplete() bool { return c.Verdict == Unknown || len(c.Gaps)
 // String describes the drill in one line.
 func (d *Drill) String() string {
 	took := time.Duration(d.Seconds * float64(time.Second)).Round(100 * time.Millisecond)
-	s := fmt.Sprintf("%s verified on Kubernetes %s, recovery time %s", text.Count(d.Matched, "object"), d.Kubernetes, took)
+	return fmt.Sprintf("%s verified on Kubernetes %s, recovery time %s", text.Count(d.Matched, "object"), d.Kubernetes, took)
+}
+
+// Limits says in one line what the sandbox cannot show, whatever the repository has. It is "" if there is nothing.
+func (d *Drill) Limits() string {
+	var limits []string
 	switch {
 	case d.NotProvable == 0:
 	case d.Containers:
-		s += fmt.Sprintf("; the health of %d is not provable, see the report", d.NotProvable)
+		limits = append(limits, fmt.Sprintf("the health of %d is not provable, see the report", d.NotProvable))
 	default:
-		s += fmt.Sprintf("; %d need real pods to show their health (--nodes containers)", d.NotProvable)
+		limits = append(limits, fmt.Sprintf("%d not provable: hooks that ran, or objects that need real pods (--nodes containers)", d.NotProvable))
+	}
+	if d.Omitted > 0 {
+		limits = append(limits, leftOut(d.Omitted))
 	}
 	if d.Reclassed > 0 {
-		s += "; " + text.Count(d.Reclassed, "claim") + " used the default StorageClass of the sandbox"
+		limits = append(limits, text.Count(d.Reclassed, "claim")+" used the default StorageClass of the sandbox")
 	}
 	if d.OnAnyNode > 0 {
-		s += "; the node labels of " + text.Count(d.OnAnyNode, "workload") + " were ignored"
+		limits = append(limits, "the node labels of "+text.Count(d.OnAnyNode, "workload")+" were ignored")
 	}
 	if d.Keyless {
-		s += "; encrypted values were placeholders"
+		limits = append(limits, "encrypted values were placeholders")
 	}
-	return s
+	return strings.Join(limits, "; ")
+}
+
+func leftOut(objects int) string {
+	return "the drill left out " + text.Count(objects, "object") + " with CRDs from elsewhere"
 }
 
 // Findings returns the findings of all clusters, each once.

@@ -11,7 +11,9 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -48,8 +50,10 @@ type Trial struct {
 	Timeout time.Duration
 	// Say reports progress.
 	Say func(format string, args ...any)
-	// Progress shows what a drill waits for, in place of the last such text. It is optional.
+	// Progress shows what a drill waits for, in place of the last such text.
 	Progress func(string)
+	// Done reports a step that has ended, such as the lint of a cluster.
+	Done func(string)
 
 	// Clusters are the results.
 	Clusters []*Cluster
@@ -61,6 +65,8 @@ type Trial struct {
 	// drills has a request for each cluster in which lint found no error.
 	drills map[*Cluster]Request
 	config repoconfig.Config
+	// found are the clusters that are to be checked.
+	found []target
 	// guessed has a gap for each address that may be another repository.
 	guessed []string
 	warned  map[string]bool
@@ -80,6 +86,7 @@ func (t *Trial) Lint(ctx context.Context) error {
 		t.Say("Using the first of %d clusters. For another one, add --path %s", len(targets), strings.Join(targets[1].Paths, " --path "))
 		targets = targets[:1]
 	}
+	t.found = targets
 	if err := cmp.Or(err, t.lintAll(ctx, targets)); err != nil {
 		return err
 	}
@@ -197,10 +204,26 @@ func (t *Trial) Drill(ctx context.Context, open func(context.Context) (Planes, s
 	return nil
 }
 
-func (t *Trial) drill(ctx context.Context, planes Planes, c *Cluster, version string) error {
-	if len(t.Clusters) > 1 {
-		t.Say("drill of %s", c.Name())
+// Interrupted adds to the results what an interrupt has kept from being checked: the clusters that lint has not finished, and
+// the drills, if there were to be any.
+func (t *Trial) Interrupted(withDrills bool) {
+	for c := range t.drills {
+		if withDrills && c.Verdict == Probably {
+			c.Gaps = append(c.Gaps, "its drill was interrupted")
+		}
 	}
+	for _, found := range t.found {
+		isIts := func(c *Cluster) bool {
+			return c.target.Name == found.Name && text.Overlap(slices.Concat(c.Paths, c.Left), found.Paths)
+		}
+		if len(found.Paths) > 0 && !slices.ContainsFunc(t.Clusters, isIts) {
+			t.Clusters = append(t.Clusters, &Cluster{Paths: found.Paths, Verdict: Unknown, Report: &lint.Report{}, unreached: true})
+		}
+	}
+}
+
+func (t *Trial) drill(ctx context.Context, planes Planes, c *Cluster, version string) error {
+	began := time.Now()
 	plan, omitted := t.Plan(c, version)
 	c.Sandbox = t.Sandbox
 	c.Sandbox.Services = servicesOf(t.drills[c].Objects)
@@ -213,7 +236,14 @@ func (t *Trial) drill(ctx context.Context, planes Planes, c *Cluster, version st
 		slices.ContainsFunc(t.drills[c].Objects, func(o manifests.Object) bool { return render.Sealed(o.Object) })
 	c.Sandbox.Placeholders = c.Sandbox.Placeholders || c.Sandbox.Keyless || len(t.config.Assume.Secrets) > 0
 	c.Drilled(c.DrillReport, version, omitted)
+	t.done(marks[c.Verdict], "Drill", began, c.Name())
 	return nil
+}
+
+var marks = map[Verdict]string{Yes: "✔", Probably: "✔", Unknown: "?", No: "✗"}
+
+func (t *Trial) done(mark, step string, began time.Time, detail string) {
+	t.Done(fmt.Sprintf("%s %-10s %7s  %s", mark, step, text.Seconds(time.Since(began)), redact.Printable(text.Line(detail, 2000))))
 }
 
 // untilDiskIsFull ends a drill when its nodes stop for lack of space. The drill would wait for them, and

@@ -47,7 +47,8 @@ func TestVerdict(t *testing.T) {
 	}{
 		"verified":                  {0, 0, verified, "yes"},
 		"a chart is missing":        {1, 0, verified, "yes, but 1 chart could not be checked"},
-		"objects were left out":     {0, 2, verified, "yes, but the drill left out 2 objects with CRDs from elsewhere"},
+		"objects were left out":     {0, 2, verified, "yes"},
+		"they may be from a chart":  {1, 2, verified, "yes, but 1 chart could not be checked"},
 		"node labels were ignored":  {0, 0, &anyNode, "yes"},
 		"only the drill skips":      {0, 0, skipped("b.yaml", 1), "yes, but the drill skipped 1 source"},
 		"both skip":                 {1, 0, skipped("a.yaml", 3), "yes, but 1 chart could not be checked"},
@@ -70,6 +71,16 @@ func TestVerdict(t *testing.T) {
 		if c.Answer() != "Would come up: "+test.want || c.Failed() != strings.HasPrefix(test.want, "no") || !c.Failed() && c.Incomplete() == (test.want == "yes") {
 			t.Errorf("%s: %s; failed %t, incomplete %t", name, c.Answer(), c.Failed(), c.Incomplete())
 		}
+	}
+}
+
+func TestMissingCRDKeepsTheDrillFromAPlainYes(t *testing.T) {
+	found := &lint.Report{}
+	found.Add(manifests.MissingDefinition, lint.Warning, manifests.Origin{File: "a.yaml"}, "something may create it")
+	c := Linted([]string{"."}, found, nil)
+	c.Drilled(&report.Report{Verification: &report.Verification{Rendered: 1, Matched: 1}, RecoveryTimeSeconds: new(1.0)}, "v1.36.3", 2)
+	if c.Answer() != "Would come up: yes, but the drill left out 2 objects with CRDs from elsewhere" {
+		t.Error(c.Answer())
 	}
 }
 

@@ -36,6 +36,12 @@ type demo struct {
 
 func startDemo(t *testing.T, args ...string) *demo {
 	t.Helper()
+	return start(t, "demo", args...)
+}
+
+// start runs refloat demo or refloat try.
+func start(t *testing.T, command string, args ...string) *demo {
+	t.Helper()
 	// go test cannot see that the programs under test have changed. It reuses no result if a variable
 	// that a test read has another value.
 	_ = os.Getenv("TEST_RUN")
@@ -44,7 +50,7 @@ func startDemo(t *testing.T, args ...string) *demo {
 		t.Fatal(err)
 	}
 	d := &demo{work: work, reports: t.TempDir()}
-	d.cmd = exec.CommandContext(t.Context(), refloat, append([]string{"demo", "--timeout", "10m", "--report-dir", d.reports}, args...)...)
+	d.cmd = exec.CommandContext(t.Context(), refloat, append([]string{command, "--timeout", "10m", "--report-dir", d.reports}, args...)...)
 	d.cmd.Dir, d.cmd.Env = work, append(os.Environ(), "TMPDIR="+work)
 	d.cmd.Cancel = func() error { return d.cmd.Process.Signal(os.Interrupt) }
 	output, err := d.cmd.StdoutPipe()

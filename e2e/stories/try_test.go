@@ -76,7 +76,7 @@ spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, n
 	if bad := result.Clusters[0]; bad.Verdict != "no" || len(bad.Findings) != 1 || bad.Findings[0].Rule != "drill-failed" || !strings.Contains(bad.Findings[0].Message, "65535") {
 		t.Errorf("the cluster with an invalid port: %+v\n%s", bad, &stderr)
 	}
-	if good := result.Clusters[1]; good.Verdict != "yes" || len(good.Gaps) != 3 || good.Gaps[1] != "the drill skipped 1 source" || good.Drill.Matched < 12 {
+	if good := result.Clusters[1]; good.Verdict != "yes" || len(good.Gaps) != 2 || good.Gaps[1] != "the drill skipped 1 source" || good.Drill.Matched < 12 {
 		t.Errorf("the cluster with the example: %+v\n%s", good, &stderr)
 	}
 	if _, err := os.Stat(filepath.Join(reports, "drill-good.html")); err != nil {

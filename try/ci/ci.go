@@ -93,6 +93,9 @@ func details(c *try.Cluster) []string {
 	}
 	if c.Drill != nil {
 		lines = append(lines, "drill  "+c.Drill.String())
+		if limits := c.Drill.Limits(); limits != "" {
+			lines = append(lines, "note   "+limits)
+		}
 	}
 	for _, image := range c.Unpulled {
 		lines = append(lines, "image  "+line(image)+" could not be pulled")

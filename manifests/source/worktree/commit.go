@@ -1,6 +1,7 @@
 package worktree
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io/fs"
@@ -168,14 +169,14 @@ func (w *writer) directory(ctx context.Context, dir string, ignore []gitignore.P
 			continue
 		}
 		entry, err := w.entry(ctx, name, ignore)
-		if err != nil {
+		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return nil, err
 		}
 		if !entry.Hash.IsZero() {
 			entries = append(entries, entry)
 		}
 	}
-	return entries, ctx.Err()
+	return entries, nil
 }
 
 // entry stores a file, a link or a directory. The hash is zero if it is left out.

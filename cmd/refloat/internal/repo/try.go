@@ -150,6 +150,7 @@ func (o *tryOptions) inWorkDir(ctx context.Context, env cli.Env, do func(context
 		env.Say(format, args...)
 	}
 	r := &tryCall{tryOptions: o, Env: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: say, Progress: env.Progress}}
+	r.trial.Done = func(step string) { say("%s", step) }
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = cli.WithCode(cli.ExitUnknown, errors.New("interrupted")) // 1 would mean "no"
 	}
@@ -162,17 +163,20 @@ const patience = 20 * time.Second
 // try lints and drills the clusters of a directory.
 func (r *tryCall) try(ctx context.Context, args []string) (err error) {
 	ctx = httpclient.WithPatience(ctx, patience)
-	if r.trial.Tree, err = r.open(args); err != nil {
+	if r.Smart() { // the verdicts say the same, and should fit on the screen
+		r.trial.Done = r.Progress
+	}
+	if r.trial.Tree, err = r.open(ctx, args); err != nil {
 		return cli.BadInput(err)
 	}
 	if err := r.prepare(); err != nil {
 		return cli.BadInput(err)
 	}
 	err = cli.BadInput(r.trial.Lint(ctx))
-	r.Progress("")
 	if err == nil && !r.lintOnly && !r.init && ctx.Err() == nil {
 		err = r.drill(ctx)
 	}
+	r.Progress("")
 	switch {
 	case ctx.Err() != nil:
 		return r.interrupted(ctx)
@@ -186,7 +190,9 @@ func (r *tryCall) try(ctx context.Context, args []string) (err error) {
 
 // interrupted prints the findings so far. It writes no reports, because they would lack the other clusters.
 func (r *tryCall) interrupted(ctx context.Context) error {
+	r.trial.Interrupted(!r.lintOnly && !r.init)
 	if len(r.trial.Clusters) == 0 {
+		r.Say("Nothing was checked.")
 		return ctx.Err()
 	}
 	r.reportDir, r.explain = "", false
@@ -198,10 +204,10 @@ func (r *tryCall) interrupted(ctx context.Context) error {
 const maxInput = 10 << 20
 
 // open returns the tree to check.
-func (r *tryCall) open(args []string) (*worktree.Tree, error) {
+func (r *tryCall) open(ctx context.Context, args []string) (*worktree.Tree, error) {
 	if slices.Equal(args, []string{"-"}) {
 		r.rendered = filepath.Join(r.trial.Work, "stdin")
-		text, err := io.ReadAll(io.LimitReader(r.In, maxInput+1))
+		text, err := readInput(ctx, io.LimitReader(r.In, maxInput+1))
 		switch {
 		case err != nil:
 			return nil, fmt.Errorf("read standard input: %w", err)
@@ -218,6 +224,17 @@ func (r *tryCall) open(args []string) (*worktree.Tree, error) {
 		return worktree.Plain(r.rendered)
 	}
 	return worktree.Open(append(args, ".")[0])
+}
+
+// readInput is like io.ReadAll, but returns when ctx ends. An interrupt does not end the read of a terminal.
+func readInput(ctx context.Context, in io.Reader) ([]byte, error) {
+	r, w := io.Pipe()
+	go func() {
+		_, err := io.Copy(w, in)
+		w.CloseWithError(err)
+	}()
+	defer context.AfterFunc(ctx, func() { w.CloseWithError(ctx.Err()) })()
+	return io.ReadAll(r)
 }
 
 // writeConfig writes the configuration of the repository, unless it has one.

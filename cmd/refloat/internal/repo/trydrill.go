@@ -21,6 +21,7 @@ import (
 
 // sandboxOptions returns those of the temporary sandbox.
 func (r *tryCall) sandboxOptions() (sandbox.Options, error) {
+	r.Progress("") // a first download prints lines
 	o, err := sandboxcmd.Options(r.Env, workdir.Sandbox(r.trial.Work), r.version)
 	o.Untrusted, o.Nodes, o.Supervisor = true, r.containers, append(o.Supervisor, "--temporary")
 	if r.lint.state.offline {
