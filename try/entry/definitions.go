@@ -23,16 +23,13 @@ const fluxGroup = "kustomize.toolkit.fluxcd.io"
 // definition records what an object of Flux or Argo CD deploys.
 func (s *scanner) definition(p *part, gk schema.GroupKind, d map[string]any) {
 	switch spec := nested.Map(d, "spec"); {
-	case gk.Kind == "FluxInstance" && nested.String(spec, "sync", "path") != "":
-		s.synced = append(s.synced, cleaned(nested.String(spec, "sync", "path")))
-		p.refer(nested.String(spec, "sync", "path"))
-		if nested.String(spec, "sync", "kind") == "GitRepository" {
-			s.repositories.add(nested.String(spec, "sync", "url"), nested.String(spec, "sync", "path"))
-		}
+	case gk.Kind == "FluxInstance":
+		s.instance(p, nested.Map(spec, "sync"))
 	case gk.Kind == "GitRepository" && flux.Owns(gk):
 		s.repositories.sources = append(s.repositories.sources, [2]string{nested.String(d, "metadata", "name"), nested.String(spec, "url")})
 	case gk.Kind == "HelmRelease":
 		p.refer(nested.String(spec, "chart", "spec", "chart"))
+		s.instance(p, nested.Map(spec, "values", "instance", "sync")) // the chart of a FluxInstance
 	case gk.Group == fluxGroup:
 		p.defines, p.syncs = true, append(p.syncs, pattern(nested.String(spec, "path")))
 		p.refer(nested.String(spec, "path"))
@@ -40,6 +37,19 @@ func (s *scanner) definition(p *part, gk schema.GroupKind, d map[string]any) {
 	case gk.Group == argocd.Group && strings.HasPrefix(gk.Kind, "Application"), gk.Kind == "ResourceSet":
 		p.defines = true
 		s.sources(p, spec)
+	}
+}
+
+// instance records what the Flux Operator syncs.
+func (s *scanner) instance(p *part, sync map[string]any) {
+	dir := nested.String(sync, "path")
+	if dir == "" {
+		return
+	}
+	s.synced = append(s.synced, cleaned(dir))
+	p.refer(dir)
+	if kind := nested.String(sync, "kind"); kind == "GitRepository" || kind == "" {
+		s.repositories.add(nested.String(sync, "url"), dir)
 	}
 }
 

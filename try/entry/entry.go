@@ -23,6 +23,8 @@ type Survey struct {
 	Unread []Unread
 	// Aliases are the addresses, besides those of the remotes, by which definitions mean this repository.
 	Aliases []string
+	// Guessed is true if no root of Flux or Argo CD tells which manifests form a cluster.
+	Guessed bool
 
 	scanner *scanner
 	graph   graph
@@ -87,6 +89,7 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 	case len(roots) > 0:
 		survey.Clusters = s.clusters(roots, dir)
 	default:
+		survey.Guessed = true
 		survey.Clusters = s.clusters(slices.DeleteFunc(g.withoutBases(g.entries()), elsewhere), dir)
 	}
 	survey.Unread = slices.DeleteFunc(slices.Clone(s.unread), func(u Unread) bool {
@@ -139,16 +142,19 @@ func (s *scanner) withUnlistedRoots(g graph) graph {
 	return newGraph(s.parts)
 }
 
-// mentioned reports whether a kustomization above a file has its name, as that of a patch or in a comment.
+// mentioned reports whether a kustomization above a file has its name, as that of a patch or in an entry that is commented out.
 func (s *scanner) mentioned(file string) bool {
 	return slices.ContainsFunc(s.parts, func(p *part) bool {
 		if p.form != kustomization || !Within(file, p.path) {
 			return false
 		}
 		name := regexp.MustCompile(`(^|[^\w.-])` + regexp.QuoteMeta(strings.ToValidUTF8(strings.TrimPrefix(file, p.path+"/"), "")))
-		return name.Match(s.read(render.KustomizationIn(s.files, p.path)))
+		return name.Match(prose.ReplaceAll(s.read(render.KustomizationIn(s.files, p.path)), nil))
 	})
 }
+
+// prose matches a comment with a sentence.
+var prose = regexp.MustCompile(`(?m)#[# ]*[^-#\s]\S* +\S+ .*$`)
 
 // Alone returns the clusters that the manifests in a directory form without the rest of the repository.
 func (v *Survey) Alone(dir string) []Cluster {

@@ -134,6 +134,21 @@ func TestFind(t *testing.T) {
 			"bundles/a/kustomization.yaml": "", "bundles/b/kustomization.yaml": "", "prod/kustomization.yaml": "resources: [../bundles/a]",
 		}, ".", "[[prod]]"},
 		"committed output": {files{".kapitan": "", "in/a.yaml": object("a"), "compiled/a/x.yaml": object("a"), "compiled/b/x.yaml": object("b")}, ".", "[[compiled/a] [compiled/b]]"},
+		"an Application that the root excludes": {files{
+			"boot/root.yaml": application("root", "{source: {path: apps, directory: {exclude: '_*'}}}"), "apps/a.yaml": object("a"),
+			"apps/_off.yaml": application("off", "{source: {chart: off}}"),
+		}, ".", "[[boot]]"},
+		"a root that a comment explains": {files{
+			"argo/kustomization.yaml": "# We apply root.yaml by hand.\nresources: []", "argo/root.yaml": application("root", "{source: {path: apps}}"),
+			"apps/web.yaml": application("web", "{source: {path: web}}"), "web/a.yaml": object("a"),
+		}, ".", "[[argo/root.yaml]]"},
+		"the chart of a FluxInstance": {files{
+			"apps/flux/release.yaml": "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {}\nspec: {values: {instance: {sync: {path: ./main}}}}",
+			"main/apps.yaml":         syncApps, "other/apps.yaml": syncApps,
+		}, ".", "[[main]]"},
+		"a cluster named example": {files{
+			"clusters/example/kustomization.yaml": "resources: [../../parts/a]", "parts/a/kustomization.yaml": "",
+		}, ".", "[[clusters/example]]"},
 		"a root that manages itself": {files{
 			"apps/root.yaml": application("root", "{source: {path: apps}}"), "apps/a.yaml": object("a"),
 		}, ".", "[[apps/root.yaml]]"},

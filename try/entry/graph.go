@@ -22,6 +22,8 @@ type graph struct {
 	included map[*part]bool
 	// named are the parts that a definition deploys without a wildcard.
 	named map[*part]bool
+	// excluded has, for each part that an Application excludes, the part with that Application.
+	excluded map[*part]*part
 }
 
 func newGraph(parts []*part) graph {
@@ -31,6 +33,7 @@ func newGraph(parts []*part) graph {
 		includes: map[*part][]*part{},
 		next:     map[*part][]*part{},
 		included: map[*part]bool{},
+		excluded: map[*part]*part{},
 		named:    map[*part]bool{},
 	}
 	for _, p := range parts {
@@ -54,6 +57,8 @@ func newGraph(parts []*part) graph {
 				if exclude := p.excludes[pattern]; exclude == "" || !argocd.Excludes(exclude, strings.TrimPrefix(to.path, pattern+"/")) {
 					g.next[p] = append(g.next[p], to)
 					g.named[to] = g.named[to] || !strings.Contains(pattern, "*")
+				} else {
+					g.excluded[to] = p
 				}
 			}
 		}
@@ -174,6 +179,9 @@ func (g graph) entries() (entries []*entry) {
 			continue
 		}
 		e := &entry{part: p, reaches: closure(g.next, p), root: g.defines(p)}
+		if by := g.excluded[p]; e.root && by != nil && !e.reaches[by] { // an Application that is switched off
+			continue
+		}
 		e.leads = len(e.reaches) > len(closure(g.includes, p))
 		entries = append(slices.DeleteFunc(entries, func(old *entry) bool { return e.reaches[old.part] }), e)
 	}

@@ -136,7 +136,7 @@ func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
 }
 
 // setAside reports whether a directory is left out for its name. That is never so if a definition in it deploys
-// itself, or if it is an environment with definitions.
+// itself, if it is an environment with definitions, or if it is the kustomization of a cluster.
 func (s *scanner) setAside(dir string, inner bool) bool {
 	if dependencies.MatchString(path.Base(dir)) || s.ofRole(dir) {
 		return true
@@ -147,9 +147,10 @@ func (s *scanner) setAside(dir string, inner bool) bool {
 	probe := &scanner{files: s.files, from: s.from, probing: true}
 	probe.scan(dir, inner)
 	isEnvironment := environmentDirs.Has(path.Base(path.Dir(dir))) && !retired.MatchString(path.Base(dir))
+	isCluster := isEnvironment && path.Base(path.Dir(dir)) == "clusters"
 	for _, p := range probe.parts {
 		holds := func(target string) bool { return Within(target, dir) && Within(p.path, target) }
-		if slices.ContainsFunc(p.deploys, holds) || isEnvironment && p.defines {
+		if slices.ContainsFunc(p.deploys, holds) || isEnvironment && p.defines || isCluster && p.path == dir {
 			return false
 		}
 	}
