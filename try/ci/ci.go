@@ -35,11 +35,34 @@ func Files(clusters []*try.Cluster, version string) (map[string][]byte, error) {
 	return files, nil
 }
 
-// Text prints the findings, and then the verdict for each cluster.
-func Text(w io.Writer, clusters []*try.Cluster) error {
+// Text prints the findings that matter most, and then the verdict for each cluster.
+func Text(w io.Writer, clusters []*try.Cluster) error { return writeText(w, clusters, brief) }
+
+// FullText is like Text, but prints all findings in full.
+func FullText(w io.Writer, clusters []*try.Cluster) error {
+	return writeText(w, clusters, linttext.Findings)
+}
+
+// brief shortens the findings, and says what it leaves out.
+func brief(w io.Writer, all *lint.Report) {
+	left, shortened := linttext.Brief(w, all)
+	if !shortened {
+		return
+	}
+	var rules []string
+	for _, f := range left {
+		rules = append(rules, f.Rule)
+	}
+	if len(left) > 0 {
+		fmt.Fprintf(w, "Not shown: %s (%s). ", text.Count(len(left), "finding"), text.List(text.Distinct(rules), 6, ", "))
+	}
+	fmt.Fprint(w, "For all findings with their fixes, add --explain.\n\n")
+}
+
+func writeText(w io.Writer, clusters []*try.Cluster, findings func(io.Writer, *lint.Report)) error {
 	var b bytes.Buffer
 	all := try.Findings(clusters)
-	linttext.Findings(&b, all)
+	findings(&b, all)
 	linttext.Remarks(&b, all)
 	writeNeeds(&b, all.Needs, "  ", line)
 	for i, c := range clusters {

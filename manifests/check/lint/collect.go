@@ -112,6 +112,7 @@ func (f finding) about(items []*item) Finding {
 			from = f.by[0].ID.String() + ", which was not rendered"
 		}
 		out.Severity = out.Severity.Lowered()
+		out.Excusable = true
 		f.message += "; it may come from " + from
 		out.Why = "This is a problem only if no chart or source creates it."
 		out.Fix = "None if it comes from there. Otherwise: " + out.Fix

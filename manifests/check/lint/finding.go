@@ -37,6 +37,8 @@ type Finding struct {
 	IgnoredByFile bool `json:"ignoredByFile,omitempty"`
 	// Repeats counts the other findings with the same cause that name no object.
 	Repeats int `json:"repeats,omitempty"`
+	// Excusable is true if a part that was not checked may have what is missing.
+	Excusable bool `json:"-"`
 	// Limit is set if each new cluster uses up a part of it.
 	Limit *kinds.Limit `json:"limit,omitempty"`
 	// Fingerprint depends only on rule, object and subject. It does not change when the object
@@ -144,6 +146,12 @@ func (f Finding) cause() string {
 		cause = f.Subject
 	case f.Rule == "invalid-manifest" && f.Origin.File != "": // a template or a base that is rendered several times
 		cause = f.Origin.String()
+	case f.Rule == manifests.InvalidObject && f.Origin.Line > 0:
+		cause = f.Origin.String() + strings.ReplaceAll(f.Message, f.Object.String(), "")
+	case f.Rule == "image-from-own-registry":
+		cause, _, _ = strings.Cut(f.Subject, "/")
+	case f.Rule == "sync-wave-contradiction", f.Rule == "retired-operator-api":
+		cause = f.Subject
 	}
 	return strings.Join([]string{f.Rule, string(f.Severity), cause}, "\x00")
 }

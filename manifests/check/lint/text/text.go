@@ -32,6 +32,45 @@ func Findings(w io.Writer, r *lint.Report) {
 	}
 }
 
+// Brief prints the findings so that they fit on a screen: the first errors in full, and a line for each further one and for
+// the first warnings. It returns the findings that it has left out, and false if it has printed all in full.
+func Brief(w io.Writer, r *lint.Report) (left []lint.Finding, shortened bool) {
+	const few, mostInFull, mostErrors, mostWarnings, mostUnchecked = 3, 2, 15, 6, 4
+	if len(r.Findings) <= few {
+		Findings(w, r)
+		return nil, false
+	}
+	var errors, unchecked, warnings []lint.Finding
+	for _, f := range r.Findings {
+		switch {
+		case f.Severity == lint.Error:
+			errors = append(errors, f)
+		case f.Unchecked():
+			unchecked = append(unchecked, f)
+		case f.Severity == lint.Warning && !f.Excusable:
+			warnings = append(warnings, f)
+		default:
+			left = append(left, f)
+		}
+	}
+	inFull := min(len(errors), mostInFull)
+	Findings(w, &lint.Report{Findings: errors[:inFull]})
+	lines := func(all []lint.Finding, most int) {
+		most = min(most, len(all))
+		for _, f := range all[:most] {
+			if strings.Contains(f.Message, strings.TrimPrefix(f.Object.Namespace+"/"+f.Object.Name, "/")) {
+				f.Object = manifests.ID{} // once is enough
+			}
+			fmt.Fprintf(w, "%s: %s\n", heading(f), printable(words.Line(sentence(f.Message), 320)))
+		}
+		left = append(left, all[most:]...)
+	}
+	lines(errors[inFull:], mostErrors)
+	lines(warnings, mostWarnings)
+	lines(unchecked, mostUnchecked)
+	return left, true
+}
+
 // Remarks prints one line for each remark.
 func Remarks(w io.Writer, r *lint.Report) {
 	for _, remark := range r.Remarks {
@@ -43,6 +82,14 @@ func Remarks(w io.Writer, r *lint.Report) {
 }
 
 func finding(w io.Writer, f lint.Finding) {
+	fmt.Fprintf(w, "%s\n  what  %s\n  why   %s\n", heading(f), printable(sentence(f.Message)), f.Why)
+	if f.Basis != "" {
+		fmt.Fprintf(w, "  basis %s\n", f.Basis)
+	}
+	fmt.Fprintf(w, "  fix   %s\n\n", printable(f.Fix))
+}
+
+func heading(f lint.Finding) string {
 	at := f.Origin.String()
 	at = cmp.Or(at, "-")
 	head := fmt.Sprintf("%s: %s %s", at, f.Severity, f.Rule)
@@ -52,12 +99,7 @@ func finding(w io.Writer, f lint.Finding) {
 	if n := len(f.Also) + f.Repeats; n > 0 {
 		head += fmt.Sprintf(" and %d more", n)
 	}
-	fmt.Fprintln(w, printable(head))
-	fmt.Fprintf(w, "  what  %s\n  why   %s\n", printable(sentence(f.Message)), f.Why)
-	if f.Basis != "" {
-		fmt.Fprintf(w, "  basis %s\n", f.Basis)
-	}
-	fmt.Fprintf(w, "  fix   %s\n\n", printable(f.Fix))
+	return printable(head)
 }
 
 // sentence capitalizes the first letter and adds a full stop.
