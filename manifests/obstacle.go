@@ -43,7 +43,11 @@ func (e *SkippedError) Unwrap() error { return e.Err }
 
 // UnfetchedError means that something was not fetched here. A run that applies the manifests may be
 // able to fetch it.
-type UnfetchedError struct{ Message string }
+type UnfetchedError struct {
+	Message string
+	// Server is the host that did not answer or refused; "" for another reason.
+	Server string
+}
 
 func (e *UnfetchedError) Error() string { return e.Message }
 

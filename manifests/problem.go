@@ -29,6 +29,8 @@ type Problem struct {
 	Missing ID `json:"-"`
 	// Hides is true if the problem kept a whole path from being rendered, so that objects seem to be missing.
 	Hides bool `json:"-"`
+	// InComponents is true if the problem is in a list of components, which can change every object of their kustomization.
+	InComponents bool `json:"-"`
 	// Err is the cause, if callers can handle it; otherwise nil.
 	Err error `json:"-"`
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/entry"
 )
 
@@ -88,7 +89,7 @@ func (t *Trial) account() {
 	for _, p := range t.survey.Manifests() {
 		parts[p] = true
 	}
-	idle, used := map[string]bool{}, map[string]bool{}
+	idle, used, deployed := map[string]bool{}, map[string]bool{}, 0
 	_ = fs.WalkDir(t.current.FS, t.Tree.Dir, func(name string, d fs.DirEntry, err error) error { // what cannot be read is not listed
 		if err != nil || d.IsDir() || name == ClusterFile {
 			return nil
@@ -99,6 +100,8 @@ func (t *Trial) account() {
 		isPart := parts[name] || parts[path.Dir(name)] && (base == "Chart.yaml" || strings.HasPrefix(base, "kustomization.y"))
 		if isPart && f.Status == NotDeployed {
 			idle[name] = true
+		} else if isPart {
+			deployed++
 		}
 		for dir := name; isPart && f.Status != NotDeployed && !used[dir]; dir = path.Dir(dir) {
 			used[dir] = true
@@ -107,8 +110,9 @@ func (t *Trial) account() {
 	})
 	t.pointToIdle(idle)
 	if len(t.Paths) == 0 && !t.FirstOnly && t.base == nil {
-		t.warnOfIdle(idle, used)
+		t.warnOfIdle(idle, used, len(idle) > 2*deployed)
 		t.nameAside()
+		t.admitGuess()
 	}
 }
 
@@ -159,8 +163,9 @@ func (t *Trial) pointToIdle(idle map[string]bool) {
 	}
 }
 
-// warnOfIdle adds one finding with the highest directories whose manifests are all idle.
-func (t *Trial) warnOfIdle(idle, used map[string]bool) {
+// warnOfIdle adds one finding with the highest directories whose manifests are all idle. If those are most manifests,
+// the real root may be elsewhere, so that is a gap.
+func (t *Trial) warnOfIdle(idle, used map[string]bool, most bool) {
 	var paths []string
 	for name := range idle {
 		for dir := path.Dir(name); !used[dir] && dir != "."; dir = path.Dir(dir) {
@@ -174,6 +179,9 @@ func (t *Trial) warnOfIdle(idle, used map[string]bool) {
 		if len(paths) > 0 {
 			c.Add(lint.NotDeployed, lint.Warning, manifests.Origin{File: paths[0]}, "no cluster deploys the manifests in "+some(paths))
 		}
+		if len(paths) > 0 && most && c.Verdict == Probably && len(t.config.Clusters) == 0 {
+			c.Gaps = append(c.Gaps, "most manifests are in no cluster")
+		}
 	}
 }
 
@@ -185,6 +193,24 @@ func (t *Trial) nameAside() {
 	if len(unread) > 0 {
 		t.Say("Nothing refers to the manifests in %s. To check them alone, run refloat try DIR.", redact.Printable(some(unread)))
 	}
+}
+
+// admitGuess says if only a guess has put several paths into a cluster, and shows how to correct it.
+func (t *Trial) admitGuess() {
+	several := func(c *Cluster) bool { return len(c.Paths) > 1 }
+	i := slices.IndexFunc(t.Clusters, several)
+	if !t.survey.Guessed || t.Rendered || len(t.config.Clusters) > 0 || i < 0 {
+		return
+	}
+	const shown = 3
+	c := t.configOf(t.Clusters[i], repoconfig.Config{})
+	var state []string
+	for _, s := range c.State {
+		state = append(state, "{path: "+s.Path+"}")
+	}
+	t.Say("The clusters are a guess, because no root of Flux or Argo CD leads to these manifests. " +
+		"Correct them in " + repoconfig.File + ", which refloat try --init writes:")
+	t.Say("  clusters: [{name: %s, state: [%s]}]", c.Name, redact.Printable(text.List(state, shown, ", ")))
 }
 
 // ignores reports whether .refloat.yaml ignores a rule for a file or directory.

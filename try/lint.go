@@ -10,11 +10,15 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source/chart"
@@ -35,7 +39,6 @@ type checked struct {
 // check lints a target in the working tree. faults are those of its paths that were left out.
 func (t *Trial) check(ctx context.Context, c target, faults []manifests.Problem) (out checked, err error) {
 	options, l, snapshot := t.options(c), t.Linter, *t.current
-	options.AssumeTool = true // it is among the things that a new cluster also needs
 	if t.base != nil {
 		options.Screen = &gitops.Screen{Trusted: append([]string{}, t.Trusted...)}
 	}
@@ -57,14 +60,56 @@ func (t *Trial) lintAll(ctx context.Context, targets []target) error {
 		if ctx.Err() == nil && len(t.Paths) == 0 && (len(c.Paths) > 1 || len(c.Guessed) > 0) && (err != nil || t.stopped(now) != nil) {
 			all, err = t.checkApart(ctx, c, unread)
 		}
+		if err != nil && ctx.Err() == nil && (len(targets) > 1 || c.spoke != "") { // the other clusters still get an answer
+			all, err = t.unrendered(c, err)
+		}
 		if err != nil {
 			return err
 		}
 		for _, each := range all {
-			t.add(each, before, began)
+			if err := t.addWithSpokes(ctx, each, before, began); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
+}
+
+// unrendered returns the result for a cluster whose rendering has failed without a finding.
+func (t *Trial) unrendered(c target, reason error) ([]checked, error) {
+	fault := manifests.ProblemAt(manifests.NotChecked, manifests.Origin{File: c.Paths[0]}, reason)
+	fault.Fix = "Remove the cause in the message."
+	report, err := lint.Run(lint.Input{Faults: []manifests.Problem{fault}})
+	return []checked{{Report: report, target: c, read: &recorder{FS: t.current.FS}}}, err
+}
+
+// mostSpokes limits the other clusters of Argo CD that are checked unless the user names one. Each takes a rendering.
+const mostSpokes = 8
+
+// addWithSpokes records the result for a cluster, and checks the other clusters that its Applications deploy to.
+func (t *Trial) addWithSpokes(ctx context.Context, hub checked, before *lint.Report, began time.Time) error {
+	var spokes []target
+	options := t.options(hub.target)
+	if x := hub.Expanded; x != nil && len(options.ArgoCD.Clusters) == 0 && len(x.Elsewhere) <= mostSpokes && !t.FirstOnly {
+		hub.Gaps = text.Without(hub.Gaps, linter.OtherClusters(x, options))
+		for _, name := range x.Elsewhere {
+			spoke := hub.target
+			spoke.spoke = name
+			spokes = append(spokes, spoke)
+		}
+	}
+	if len(spokes) == 0 || !onlyDefinitions(hub.Objects) || hub.Report.Worst(lint.Error) {
+		t.add(hub, before, began)
+	}
+	return t.lintAll(ctx, spokes)
+}
+
+// onlyDefinitions reports whether objects only tell Flux or Argo CD what to deploy.
+func onlyDefinitions(objects []manifests.Object) bool {
+	return !slices.ContainsFunc(objects, func(o manifests.Object) bool {
+		gk := o.GroupKind()
+		return !flux.Owns(gk) && !slices.Contains([]schema.GroupKind{index.Application, index.ApplicationSet, index.AppProject, index.Namespace}, gk)
+	})
 }
 
 // atBase returns the findings of the base commit. It is nil if there is none or it cannot be read, and then all are new.
@@ -180,7 +225,8 @@ func (t *Trial) ofPath(c target, p string, found []manifests.Problem) []manifest
 	f, isChart := found[0], chart.IsChart(t.current.FS, p)
 	template, ofTemplate := errors.AsType[*helm.TemplateError](f.Err)
 	neverRenders := isChart && ofTemplate && template.Syntax
-	if !slices.Contains(c.Guessed, p) || f.Unchecked() || neverRenders {
+	alternatives := t.survey.Guessed && len(c.Paths) > 1 && f.Rule == manifests.DuplicateObject // files that are applied one by one
+	if !slices.Contains(c.Guessed, p) && !alternatives || f.Unchecked() || neverRenders {
 		found[0].Hides = true
 		return found
 	}
@@ -246,7 +292,8 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)
 	c.Ignored = append(c.Ignored, t.ignoredFiles()...)
 	c.target, c.read, c.Left = now.target, now.read, now.left
-	if c.blank = c.Objects == 0; c.blank && c.Verdict != No {
+	c.Spoke = now.target.spoke
+	if c.blank = c.Objects == 0 || onlyDefinitions(now.Objects) && len(c.Gaps) > 0; c.blank && c.Verdict != No {
 		c.Verdict = Unknown
 	}
 	for _, p := range paths {
@@ -257,7 +304,7 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 		t.drills[c] = Request{Name: t.uniqueName(paths[0]), Paths: paths, Objects: now.Objects, Options: forDrill(t.options(now.target), now)}
 	}
 	t.done(marks[c.Verdict], "Lint", began, c.Name())
-	t.warn(now.Warnings)
+	t.warnings = append(t.warnings, now.Warnings...)
 }
 
 // content matches a line of YAML that is more than a comment or a separator.
@@ -281,14 +328,16 @@ func (t *Trial) findSkipped(now checked) {
 	})
 }
 
-// warn prints the first warnings that no earlier cluster had. The findings have what can keep a cluster from coming up.
-func (t *Trial) warn(warnings []string) {
-	const shown = 5
-	warnings = slices.DeleteFunc(slices.Clone(warnings), func(w string) bool { return t.warned[w] })
-	for i, warning := range warnings {
-		if t.warned[warning] = true; i < shown {
-			t.Say("warning: %s", warning)
-		}
+// warn prints the first warnings of the renderings, and before them those about what was skipped. The findings have what
+// can keep a cluster from coming up.
+func (t *Trial) warn() {
+	const shown = 3
+	warnings := text.Distinct(t.warnings)
+	isSkipped := func(w string) bool { return strings.HasPrefix(w, linter.Skipped) }
+	skipped := slices.DeleteFunc(slices.Clone(warnings), func(w string) bool { return !isSkipped(w) })
+	warnings = append(skipped, slices.DeleteFunc(warnings, isSkipped)...)
+	for _, warning := range warnings[:min(shown, len(warnings))] {
+		t.Say("warning: %s", text.Line(warning, 300))
 	}
 	if more := len(warnings) - shown; more > 0 {
 		t.Say("%s; refloat lint prints all.", text.Count(more, "more warning"))

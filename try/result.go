@@ -39,6 +39,8 @@ type Cluster struct {
 	Paths []string `json:"paths"`
 	// Values are the values files of the paths that are charts.
 	Values []string `json:"valuesFiles,omitempty"`
+	// Spoke is the destination of the Applications, if Argo CD runs on another cluster.
+	Spoke string `json:"argoCDCluster,omitempty"`
 	// Left are further paths, which do not render.
 	Left    []string `json:"unrenderedPaths,omitempty"`
 	Verdict Verdict  `json:"verdict"`
@@ -236,11 +238,17 @@ func (c *Cluster) Name() string {
 	if len(c.Values) > 0 {
 		name += " with " + some(c.Values)
 	}
+	if c.Spoke != "" {
+		name += " for " + c.Spoke
+	}
 	return name
 }
 
 // shortName returns the only path, else the name of the environment.
 func (c *Cluster) shortName() string {
+	if c.Spoke != "" {
+		return c.Spoke
+	}
 	if len(c.Paths) == 1 && len(c.Values) == 0 {
 		return c.Paths[0]
 	}

@@ -31,6 +31,8 @@ type target struct {
 	// namespaces, by path, and argoCD come from .refloat.yaml.
 	namespaces map[string]string
 	argoCD     *v1beta1.ArgoCDPolicy
+	// spoke is the name or the server of a cluster that Argo CD manages from the one with the paths.
+	spoke string
 }
 
 // targets returns the cluster that the user gave, else those of .refloat.yaml, else those that were detected. A target
@@ -135,6 +137,7 @@ func (t *Trial) assume() {
 		a.Namespaces = []string{"*"}
 	}
 	t.Linter.Assume, t.Linter.Ignore, t.Options.DetectOpenShift = &a.Assumptions, t.config.Ignore, true
+	t.Options.Assume = true
 	for _, s := range a.Secrets {
 		namespace, name, _ := strings.Cut(s, "/")
 		secret := manifests.ID{Kind: "Secret", Namespace: namespace, Name: name}
@@ -161,6 +164,13 @@ func (t *Trial) options(c target) gitops.Options {
 		for _, name := range c.argoCD.Clusters {
 			options.ArgoCD.Clusters = append(options.ArgoCD.Clusters, argocd.ClusterName(name))
 		}
+	}
+	if c.spoke != "" {
+		spoke := argocd.ClusterName{Name: c.spoke}
+		if strings.Contains(c.spoke, "://") {
+			spoke = argocd.ClusterName{Server: c.spoke}
+		}
+		options.ArgoCD.Clusters, options.ArgoCD.Spoke = []argocd.ClusterName{argocd.Local, spoke}, true
 	}
 	return options
 }

@@ -68,16 +68,16 @@ type Trial struct {
 	// found are the clusters that are to be checked.
 	found []target
 	// guessed has a gap for each address that may be another repository.
-	guessed []string
-	warned  map[string]bool
-	survey  *entry.Survey
+	guessed  []string
+	warnings []string
+	survey   *entry.Survey
 	// current has the working tree, and base the commit of Base; it may be nil.
 	current, base *git.Snapshot
 }
 
 // Lint commits the working tree, finds its clusters and lints them.
 func (t *Trial) Lint(ctx context.Context) error {
-	t.drills, t.warned = map[*Cluster]Request{}, map[string]bool{}
+	t.drills = map[*Cluster]Request{}
 	if err := t.open(ctx); err != nil {
 		return err
 	}
@@ -101,6 +101,7 @@ func (t *Trial) Lint(ctx context.Context) error {
 			return t.nothingFound()
 		}
 	}
+	t.warn()
 	t.account()
 	return err
 }

@@ -84,7 +84,9 @@ func (*argoTool) defines(gk schema.GroupKind) bool {
 
 func (t *argoTool) set(s *argocd.Settings) {
 	t.settings = s
-	t.expander = argocd.NewExpander(t.renderer, s, argocd.Options{Scope: t.scope, Clusters: t.options.Clusters, Sync: t.options.Sync})
+	t.expander = argocd.NewExpander(t.renderer, s, argocd.Options{
+		Scope: t.scope, Clusters: t.options.Clusters, Sync: t.options.Sync, Assume: t.renderer.options.Assume,
+	})
 }
 
 // begin reads the settings from all known objects and decides which address means this repository.
@@ -247,7 +249,7 @@ func (t *argoTool) destinations() (others []string, here bool) {
 // cluster are probably missing from the plan.
 func (t *argoTool) noneHere() []string {
 	names, here := t.destinations()
-	if here || len(names) == 0 {
+	if here || len(names) == 0 || t.renderer.options.Assume {
 		return nil
 	}
 	const shown = 5
@@ -278,7 +280,7 @@ func (t *argoTool) application(ctx context.Context, def manifests.Object) (*decl
 	if x.Unit == nil {
 		err := fmt.Errorf("%s: %s: %s", def.Origin, unitName(id), x.LeftOut)
 		if unfetched := (*manifests.UnfetchedError)(nil); errors.As(x.Cause, &unfetched) {
-			err = &manifests.UnfetchedError{Message: err.Error()}
+			err = &manifests.UnfetchedError{Message: err.Error(), Server: unfetched.Server}
 		}
 		return nil, &skippedError{OnPurpose: x.OnPurpose, Err: err, Cause: x.Cause}
 	}
@@ -292,9 +294,19 @@ func (t *argoTool) application(ctx context.Context, def manifests.Object) (*decl
 	if x.Namespace != nil {
 		d.created = []manifests.Object{*x.Namespace}
 	}
+	if d.onHub = t.options.Spoke && x.InCluster; d.onHub {
+		d.Objects, d.created = t.onlyOwn(d.Objects), nil
+	}
 	d.Ownership = t.ownership()
 	d.Warnings = slices.Concat(x.Warnings, manifests.Warnings(t.renderer.warnings...), manifests.Warnings(leftAlone(x.Objects)...))
 	return d, nil
+}
+
+// onlyOwn removes the objects that are neither definitions nor settings of Argo CD.
+func (t *argoTool) onlyOwn(objects []manifests.Object) []manifests.Object {
+	return slices.DeleteFunc(objects, func(o manifests.Object) bool {
+		return !t.owns(o.GroupKind()) && !isSettings(o) && o.GetLabels()[secretType] == ""
+	})
 }
 
 func (t *argoTool) applicationSet(ctx context.Context, def manifests.Object) (*declaration, error) {

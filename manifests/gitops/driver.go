@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -61,7 +63,7 @@ func newDriver(snap *git.Snapshot, o Options, charts *Charts) *driver {
 		argo: newArgoTool(snap, o, inner, charts), unknown: map[manifests.ID]bool{},
 	}
 	d.tools = toolset{fluxTool{Expander: &flux.Expander{
-		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(), Unknown: d.unknown,
+		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(), Unknown: d.unknown, Assume: o.Assume,
 		Charts: o.charts, Sources: o.sources, Decryption: o.Decryption, KubeVersion: o.KubeVersion,
 	}, read: map[manifests.ID]*reads{}}, d.argo, operatorTool{render: inner, read: map[manifests.ID]*reads{}, closed: o.Mode == Lint}}
 	return d
@@ -77,6 +79,8 @@ func (d *driver) start(rendered *render.Result, paths []string) error {
 		}
 		d.given = append(d.given, o)
 	}
+	// A definition is expanded under its ID, and finds its input in its namespace.
+	d.place(rendered.Objects, func(gk schema.GroupKind) bool { return d.tools.owner(gk) != nil })
 	warnings, err := ruled(rendered.Objects, d.argo.snapshot.Commit)
 	if err != nil {
 		return err
@@ -110,15 +114,24 @@ func (d *driver) expandAll(ctx context.Context) error {
 }
 
 // giveUpOnVariables lets a lint continue with placeholders for the variables that nothing creates, so that they do not
-// hide all units. It reports whether there are new ones.
+// hide all units. With Options.Assume, it does so for all missing variables and values, and for the source of this
+// repository. It reports whether there are new ones.
 func (d *driver) giveUpOnVariables() bool {
 	before := len(d.unknown)
 	made := sync.OnceValue(func() *generated.Index { return generated.Of(d.state.all(), nil) })
 	for id, a := range d.attempt {
-		if !d.lint || id.GroupKind() != index.FluxKustomization || a.waiting == nil || a.waiting.Needs.Name == "" {
+		t, byFlux := d.tools.tool(id.GroupKind()).(fluxTool)
+		if !d.lint || !byFlux || a.waiting == nil {
 			continue
 		}
-		if _, later := made().Maker(a.waiting.Needs); !later {
+		if source, found := t.UnlistedSource(d.state.objects[id].object, d.state); found && d.options.Assume {
+			d.unknown[source] = true
+		}
+		if a.waiting.Needs.Name == "" {
+			continue
+		}
+		_, later := made().Maker(a.waiting.Needs)
+		if d.options.Assume || !later && id.GroupKind() == index.FluxKustomization {
 			d.unknown[a.waiting.Needs] = true
 		}
 	}

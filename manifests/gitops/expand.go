@@ -63,9 +63,10 @@ type Options struct {
 	// DetectOpenShift adds the kinds of OpenShift to KnownKinds if the manifests need it. It is for
 	// callers without a plan: a guess must not allow the deletion of a cluster.
 	DetectOpenShift bool
-	// AssumeTool is for callers in mode Lint that take Flux or Argo CD for granted. What only the tool can render is then
-	// skipped, even if the manifests do not install it.
-	AssumeTool bool
+	// Assume lets mode Lint read on where only the real cluster has the answer: it takes Flux or Argo CD for granted, checks
+	// no signatures, asks for charts without credentials, and uses placeholders for values. It is for refloat try, whose
+	// answer deletes nothing.
+	Assume bool
 	// PathValues are the values files for state paths that are charts, relative to the root of the repository. The
 	// keys are the paths as passed to Expand.
 	PathValues map[string][]string
@@ -116,6 +117,9 @@ type ArgoOptions struct {
 	Namespace string
 	// Sync is as in argocd.Options.
 	Sync []string
+	// Spoke is for a cluster that Argo CD manages from another one. Of the state paths and of the Applications for that
+	// one, which Clusters must also name, only the objects for Argo CD are kept.
+	Spoke bool
 }
 
 // BootstrapSecret is a Secret or ConfigMap that is on the cluster before anything else is applied.
@@ -264,6 +268,9 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	rendered, err := d.renderReadable(ctx, snap, paths, first, charts)
 	if err != nil {
 		return nil, err
+	}
+	if o.ArgoCD.Spoke {
+		rendered.Objects = d.argo.onlyOwn(rendered.Objects)
 	}
 	if err := d.start(rendered, paths); err != nil {
 		return nil, err

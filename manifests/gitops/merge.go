@@ -30,6 +30,8 @@ type merger struct {
 	units   []*planned
 	// pathNamespaces is as in Options.
 	pathNamespaces map[string]string
+	// assume is Options.Assume.
+	assume bool
 }
 
 // merged keeps one rendering of each object. Units win over state paths, because their tool manages
@@ -120,6 +122,8 @@ func (m *merger) again(first, second claim, kept *manifests.Object) error {
 		m.warn(differs + ": in Flux the last one wins; keep one")
 	case first.ofArgoCD() && second.ofArgoCD():
 		m.warn(differs + ": Refloat applies the first, and in Argo CD the last sync wins; keep one")
+	case m.assume: // such as an installation of Argo CD that its own Application replaces
+		m.warn(differs + ": a run refuses that; keep one")
 	default:
 		return fmt.Errorf("%s: %s: keep one", second.object.Origin, differs)
 	}

@@ -8,20 +8,24 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/envsubst"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 // result combines the objects of all units.
 func (d *driver) result(ctx context.Context, rendered *render.Result, pins []source.Pin, cluster clusterKinds) (*Result, error) {
-	d.placeLate(rendered.Objects)
+	d.place(rendered.Objects, func(gk schema.GroupKind) bool { return d.state.scopes[gk] }) // only a unit may have told the scope
 	cluster.lift(rendered, d.attempt)
 	skipped, err := d.outcome(cluster)
 	if err = cmp.Or(err, d.handedOver(rendered)); err != nil {
@@ -33,7 +37,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 	if err != nil {
 		return nil, err
 	}
-	m := &merger{d.problems, cluster, d.tools, units, d.options.PathNamespaces}
+	m := &merger{d.problems, cluster, d.tools, units, d.options.PathNamespaces, d.options.Assume}
 	objects, err := m.merged(rendered.Objects)
 	if err != nil {
 		return nil, err
@@ -81,14 +85,14 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 	return r, nil
 }
 
-// placeLate gives the objects of the state paths their default namespace if only a unit has told that their kind has one.
-func (d *driver) placeLate(objects []manifests.Object) {
+// place gives objects of the state paths their default namespace, if they have none and their kind needs one.
+func (d *driver) place(objects []manifests.Object, namespaced func(schema.GroupKind) bool) {
 	named := map[string]string{}
 	for p, namespace := range d.options.PathNamespaces {
 		named[cleaned(p)] = namespace
 	}
 	for _, o := range objects {
-		if o.GetNamespace() == "" && d.state.scopes[o.GroupKind()] {
+		if o.GetNamespace() == "" && namespaced(o.GroupKind()) {
 			o.SetNamespace(cmp.Or(named[o.Origin.Unit], d.options.DefaultNamespace))
 		}
 	}
@@ -203,6 +207,8 @@ func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
 		var reason, cause error
 		onPurpose, leftToTool := false, true
 		switch {
+		case d.options.Assume && d.attempt.leaves() && asksForKind(a.fault):
+			reason = fmt.Errorf("%w; a chart that was not rendered may have that kind", a.fault)
 		case a.fault != nil:
 			reason, leftToTool = d.located(a), false
 		case a.waiting != nil:
@@ -214,7 +220,7 @@ func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
 		default:
 			continue
 		}
-		hasTool := d.options.AssumeTool || cluster.known(id.GroupKind()) || d.state.operated(id.GroupKind())
+		hasTool := d.options.Assume || cluster.known(id.GroupKind()) || d.state.operated(id.GroupKind())
 		skippable := hasTool || d.options.Mode.skips() && !d.final(a)
 		if !onPurpose && !(leftToTool && skippable) {
 			if leftToTool {
@@ -225,12 +231,26 @@ func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
 		}
 		p := manifests.ProblemAt(manifests.NotChecked, a.origin, reason)
 		p.Object, p.Err = id, manifests.ObstacleOf(cmp.Or(cause, reason)) // the cause itself could quote private values
+		if unfetched, ok := errors.AsType[*manifests.UnfetchedError](reason); ok {
+			p.Subject = unfetched.Server
+		}
 		if onPurpose {
-			p.Rule = ""
+			p.Rule, p.Subject = "", d.argo.elsewhere[id]
 		}
 		skipped = append(skipped, p)
 	}
 	return skipped, d.tolerated(causes(faults))
+}
+
+// namesKind matches an API version of a custom kind, or the usual word for its definition.
+var namesKind = regexp.MustCompile(`\w\.\w+/v\d|\bCRDs?\b`)
+
+// asksForKind reports whether a chart has refused to render because the cluster lacks a kind.
+//
+// Foreign text: only the message of the template tells.
+func asksForKind(err error) bool {
+	template, ok := errors.AsType[*helm.TemplateError](err)
+	return ok && !template.Syntax && namesKind.MatchString(template.Message)
 }
 
 // final reports whether the definition fails for every caller, and not only because the network or
@@ -283,7 +303,7 @@ func (d *driver) empty() (all []manifests.Object) {
 	}
 	for _, id := range d.attempt.ids() {
 		x := d.attempt[id].declared
-		if x != nil && len(x.Objects) == 0 && x.leftOut == nil && id.GroupKind() != index.FluxInstance {
+		if x != nil && len(x.Objects) == 0 && x.leftOut == nil && !x.onHub && id.GroupKind() != index.FluxInstance {
 			all = append(all, d.state.objects[id].object)
 		}
 	}

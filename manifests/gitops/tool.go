@@ -44,6 +44,8 @@ type declaration struct {
 	created []manifests.Object
 	// atCommit is true if an Application reads the rendered commit.
 	atCommit bool
+	// onHub is true if the unit is only read for its definitions: see ArgoOptions.Spoke.
+	onHub bool
 	// hasWindow is true if a sync window applies to an Application.
 	hasWindow bool
 	// waved is true if the unit orders the definitions among its objects by phases and waves.

@@ -41,7 +41,8 @@ func (r *renderer) documents(file string, data []byte) ([]document, error) {
 	if looksLikeJSON(data) {
 		docs, err = splitJSON(file, data)
 	}
-	if !looksLikeJSON(data) || err != nil && r.lastKeyWins { // only YAML may have a key twice
+	mayBeYAML := r.lastKeyWins || bytes.Contains(data, []byte("\n---")) // JSON has no key twice, and no markers
+	if !looksLikeJSON(data) || err != nil && mayBeYAML {
 		docs, err = split(file, data)
 	}
 	if err != nil {

@@ -89,7 +89,9 @@ func (l *faultList) faultBy(cause error, at place, format string, args ...any) {
 	if at.field != "" {
 		message = at.field + " " + message
 	}
-	l.faults = append(l.faults, ErrorAt(manifests.Origin{File: at.file, Line: at.line}, cause, "%s", message))
+	fault := ErrorAt(manifests.Origin{File: at.file, Line: at.line}, cause, "%s", message)
+	fault.InComponents = at.field == "components"
+	l.faults = append(l.faults, fault)
 }
 
 // directory reads the kustomization of a directory and everything that it reaches. forConfigs is

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/url"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source/git"
@@ -21,16 +22,30 @@ type absence struct {
 // failed returns the error of a fetch. It skips the source if only the tool on the cluster gets the token that the server
 // requires, or if the policy is lenient and a run may be able to read it. request names the source in Policy.Inputs.
 func (r *Resolver) failed(ctx context.Context, request string, err error, denied bool, provider string) error {
+	unreachable, refused := errors.AsType[*manifests.UnreachableError](err)
+	refused = refused && unreachable.Why != manifests.Absent
 	switch {
 	case ctx.Err() != nil:
 		return err
 	case denied && needsToken(provider): // the cause is not wrapped, so that there is no retry
 		err = &manifests.SkippedError{Err: fmt.Errorf("needs a %.60s token that only the tool on the cluster gets, which is %w: %s",
 			provider, manifests.Unsupported, err.Error())}
-	case r.policy.Lenient && (denied || errors.Is(err, manifests.ErrTemporary)):
-		err = &manifests.SkippedError{Err: &manifests.UnfetchedError{Message: "is skipped: " + err.Error()}}
+	case r.policy.Lenient && (denied || errors.Is(err, manifests.ErrTemporary)), r.policy.Outsider && refused:
+		skipped := &manifests.UnfetchedError{Message: "is skipped: " + err.Error()}
+		if refused {
+			skipped.Server = serverOf(unreachable.URL)
+		}
+		err = &manifests.SkippedError{Err: skipped}
 	}
 	return remembered(r.policy.Inputs, request, err)
+}
+
+// serverOf returns the host of an address, or the address if it is no URL.
+func serverOf(address string) string {
+	if u, err := url.Parse(AsURL(address)); err == nil && u.Host != "" {
+		return u.Host
+	}
+	return address
 }
 
 func needsToken(provider string) bool { return provider != "" && provider != "generic" }

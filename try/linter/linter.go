@@ -120,6 +120,9 @@ func (l Linter) sources(options gitops.Options) lint.Sources {
 	return out
 }
 
+// Skipped begins the warning about a definition that disables itself.
+const Skipped = "skipped: "
+
 // Unfinished is the gap for errors that stop a rendering. They can hide other errors.
 const Unfinished = "errors kept some manifests from being checked"
 
@@ -149,10 +152,13 @@ func (r *Result) input(ctx context.Context, snapshot *git.Snapshot, paths []stri
 	}
 	in.Given, in.Empty = o.BootstrapSecrets, rendered.Empty
 	for _, s := range rendered.Skipped {
-		if !s.Unchecked() {
-			warnings = append(warnings, "skipped: "+s.Error())
-		} else {
+		switch {
+		case s.Unchecked():
 			in.Unread = append(in.Unread, s)
+		case o.Assume && slices.Contains(rendered.Elsewhere, s.Subject): // that cluster is checked too, or a gap names it
+			in.Idle = append(in.Idle, s.Object)
+		default:
+			warnings = append(warnings, Skipped+s.Error())
 		}
 	}
 	if closed := lint.Encrypted(rendered.Objects); closed != "" {
@@ -162,16 +168,16 @@ func (r *Result) input(ctx context.Context, snapshot *git.Snapshot, paths []stri
 	if rendered.Unfinished && slices.ContainsFunc(in.Faults, func(f manifests.Problem) bool { return f.Rule == "" }) {
 		r.Gaps = append(r.Gaps, Unfinished)
 	}
-	if gap := otherClusters(rendered, o); gap != "" {
+	if gap := OtherClusters(rendered, o); gap != "" {
 		r.Gaps = append(r.Gaps, gap)
 	}
 	r.Warnings, r.Expanded = warnings, rendered
 	return in, nil
 }
 
-// otherClusters returns the gap for Applications that deploy to other clusters. If the user named
+// OtherClusters returns the gap for Applications that deploy to other clusters. If the user named
 // this cluster and it has Applications, the others are left out on purpose.
-func otherClusters(rendered *gitops.Result, o gitops.Options) string {
+func OtherClusters(rendered *gitops.Result, o gitops.Options) string {
 	const shown = 3
 	switch names := rendered.Elsewhere; {
 	case rendered.AllElsewhere:

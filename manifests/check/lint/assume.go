@@ -97,6 +97,8 @@ func neededByTool(c *checker, f Finding) Need {
 		return object(id, "for "+toolIn(c, id.Name))
 	case f.Rule == "missing-service-account" && toolAccount.MatchString(id.Name) && toolIn(c, id.Namespace) != "":
 		return object(id, "which comes with "+toolIn(c, id.Namespace))
+	case f.Rule == "missing-source" && id.Kind == "GitRepository" && c.expanded[f.Object]:
+		return object(id, "from which Flux reads this repository")
 	case f.Rule == "missing-secret" && readsRoot(c, id):
 		return object(id, "with which Flux reads this repository")
 	}
@@ -110,7 +112,7 @@ func toolIn(c *checker, namespace string) string {
 		case it.ID.Namespace != namespace:
 		case it.Is(index.FluxInstance), namespace == flux.Bootstrap && flux.Owns(it.ID.GroupKind()):
 			return fluxTool.name
-		case (it.Is(index.Application) || it.Is(index.ApplicationSet)) && argoNamespace.MatchString(namespace):
+		case (it.Is(index.Application) || it.Is(index.ApplicationSet)) && argoNamespace.MatchString(namespace) && !c.leavesHome(it):
 			return argoTool.name
 		}
 	}

@@ -20,6 +20,14 @@ const (
 	sealedSecretsName = "sealed-secrets"
 )
 
+// projectReference adds the AppProject of an Application or an ApplicationSet. The installation of Argo CD may create it.
+func projectReference(r reader) {
+	name := cmp.Or(nested.String(r.from.Spec, "project"), nested.String(r.from.Spec, "template", "spec", "project"))
+	if name != "default" && argoNamespace.MatchString(r.from.ID.Namespace) { // otherwise the project is in another namespace
+		r.local(index.AppProject, name, "Argo CD syncs it only with", soft, func(ref *reference) { ref.declared, ref.guessed = true, true })
+	}
+}
+
 // gitopsReferences adds the references of Flux objects.
 func gitopsReferences(r reader) {
 	if r.from.Is(flux.GeneratorKind) {

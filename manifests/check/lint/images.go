@@ -3,10 +3,12 @@ package lint
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -77,6 +79,9 @@ func imageNames(c *checker) {
 		}
 		// A finding would take {} for the names of its objects.
 		quoted := strings.ReplaceAll(strconv.Quote(c.in.Private.Scrub(u.Image)), "{}", "{ }")
+		if slices.ContainsFunc(c.in.Faults, func(f manifests.Problem) bool { return f.Unchecked() && f.InComponents }) {
+			u.Caveat = cmp.Or(u.Caveat, "a remote component that was not read may replace it")
+		}
 		c.report(it, finding{
 			rule:    "invalid-image",
 			subject: u.In,

@@ -38,6 +38,8 @@ type Input struct {
 	Faults []manifests.Problem
 	// Unread are definitions that could not be expanded.
 	Unread []manifests.Problem
+	// Idle are definitions that put nothing on this cluster, so they cannot have a missing object.
+	Idle []manifests.ID
 	// Invalid are the objects that an API server would refuse, from validate.Offline.
 	Invalid []manifests.Problem
 	// Stripped is as in gitops.Result.

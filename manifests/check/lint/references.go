@@ -96,11 +96,13 @@ func (s *state) readReferences() []reference {
 	return out
 }
 
-// readers contains the functions for the kinds of Kubernetes without pods.
+// readers contains the functions for the kinds without pods.
 var readers = map[schema.GroupKind]func(reader){
 	index.ServiceAccount:     accountReferences,
 	index.Claim:              func(r reader) { r.storage(r.from.Raw, "it claims storage of") },
 	index.Ingress:            ingressReferences,
+	index.Application:        projectReference,
+	index.ApplicationSet:     projectReference,
 	gatewayKind:              gatewayReferences,
 	index.RoleBinding:        bindingReferences,
 	index.ClusterRoleBinding: bindingReferences,

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 type (
@@ -79,6 +80,7 @@ func newState(in Input) *state {
 		s.expanded[u.Definition] = !u.Delegated()
 	}
 	s.findOpaque(in.Faults)
+	s.opaque = slices.DeleteFunc(s.opaque, func(it *item) bool { return slices.Contains(in.Idle, it.ID) })
 	s.refs = s.readReferences()
 	s.produced = s.findProducts(in)
 	return s
@@ -119,6 +121,13 @@ func (s *state) findOpaque(faults []manifests.Problem) {
 			s.confined[part], _ = errors.AsType[*manifests.Confined](f.Err)
 		}
 	}
+}
+
+// unreadBases returns the remote bases and components that were not read. Their generators can merge with local ones.
+func (s *state) unreadBases() []*item {
+	return where(s.opaque, func(it *item) bool {
+		return it.ID.Kind == "Path" && slices.Contains(render.KustomizationNames, path.Base(it.ID.Name))
+	})
 }
 
 // where returns the items that meet a condition; nil if there are none.

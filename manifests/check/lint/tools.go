@@ -40,7 +40,13 @@ func mayBeHome(c *checker, it *item) bool {
 	if tool == fluxTool && c.Find(index.FluxKustomization, flux.Bootstrap, flux.Bootstrap) != nil {
 		return it.ID.Namespace == flux.Bootstrap
 	}
-	return tool != nil
+	return tool != nil && !c.leavesHome(it)
+}
+
+// leavesHome reports whether an Application has put an object into another namespace than its own, which is that of Argo CD.
+func (s *state) leavesHome(it *item) bool {
+	parent := s.units[it.Origin.Unit].Definition
+	return parent.Group == index.Application.Group && argoNamespace.MatchString(parent.Namespace) && parent.Namespace != it.ID.Namespace
 }
 
 // absent returns the finding for a missing tool. There is one finding for all its objects.

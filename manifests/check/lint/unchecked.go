@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,7 +20,9 @@ const NotDeployed = "not-deployed"
 func unread(c *checker) {
 	for _, u := range c.in.Unread {
 		obstacle := manifests.ObstacleOf(u.Err)
-		c.report(c.itemOf(u), finding{rule: u.Rule, subject: sharedCause(obstacle), fix: uncheckedFix(obstacle), message: u.Message})
+		_, reason, _ := strings.Cut(u.Message, ": ") // without the name of the definition
+		cause := cmp.Or(sharedCause(obstacle), u.Subject, reason)
+		c.report(c.itemOf(u), finding{rule: u.Rule, subject: cause, fix: uncheckedFix(obstacle), message: u.Message})
 	}
 	for _, it := range c.Items {
 		if who := it.Facts().Deploys; who != "" {

@@ -19,7 +19,11 @@ func invalidObjects(c *checker) {
 		if _, unread := unreadInput(p.Origin.Unit); unread || c.in.Stripped {
 			f.caveat = "the cause may be a secret value, which is unknown here"
 		}
-		c.report(c.itemOf(p), f)
+		it := c.itemOf(p)
+		if it.ID.Kind == "HorizontalPodAutoscaler" && it.Spec["minReplicas"] == int64(0) {
+			f.caveat = "the feature gate HPAScaleToZero allows 0, and is on from Kubernetes 1.37"
+		}
+		c.report(it, f)
 	}
 }
 

@@ -36,7 +36,7 @@ func (d destination) describe() string {
 func (x *expansion) isThisCluster(d destination) bool {
 	these := x.options.Clusters
 	if len(these) == 0 {
-		these = []ClusterName{{Name: inClusterName, Server: InCluster}}
+		these = []ClusterName{Local}
 	}
 	wanted := ClusterName{Name: d.Name, Server: d.Server}
 	if slices.ContainsFunc(these, wanted.meets) {

@@ -27,6 +27,8 @@ type Options struct {
 	Clusters []ClusterName
 	// Sync has patterns for the names of Applications without automated sync that count as synced by a user.
 	Sync []string
+	// Assume reads an OCI source as a chart, and builds what a plugin for kustomize with Helm would build.
+	Assume bool
 	// Scope reports whether a kind is namespaced. Unknown kinds count as namespaced. nil means the
 	// built-in kinds.
 	Scope Scope
@@ -36,6 +38,9 @@ type Options struct {
 
 // ClusterName identifies a cluster in Argo CD by name, by API server, or by both.
 type ClusterName struct{ Name, Server string }
+
+// Local is the cluster that Argo CD runs on.
+var Local = ClusterName{Name: inClusterName, Server: InCluster}
 
 // Scope returns the scope of a kind.
 type Scope func(schema.GroupKind) (namespaced, known bool)
@@ -102,6 +107,8 @@ type Expansion struct {
 	Revisions []string
 	// HasWindow is true if a sync window of its project applies to the Application.
 	HasWindow bool
+	// InCluster is true if the destination is the cluster that Argo CD runs on.
+	InCluster bool
 	// LeftOut is the reason why the Application was not expanded; "" if it was.
 	LeftOut string
 	// Cause is the underlying error, if a Renderer returned one.
@@ -168,6 +175,7 @@ func (e *Expander) Application(ctx context.Context, o manifests.Object, after []
 			After: slices.Clone(after), Ready: manifests.Readiness{All: true},
 		},
 		Objects: x.objects, Namespace: x.namespace(), Revisions: x.revisions, HasWindow: x.hasWindow, Warnings: x.warnings,
+		InCluster: Local.meets(ClusterName{Name: x.app.Spec.Destination.Name, Server: x.app.Spec.Destination.Server}),
 	}, nil
 }
 

@@ -194,10 +194,9 @@ func (s *set) clusters(body map[string]any) ([]params, error) {
 // Secrets.
 func (s *set) knownClusters() []Cluster {
 	known := slices.Clone(s.settings.Clusters)
-	here := ClusterName{Name: inClusterName, Server: InCluster}
 	for _, c := range s.options.Clusters {
 		is := func(k Cluster) bool { return c.meets(ClusterName{Name: k.Name, Server: k.Server}) }
-		if !c.meets(here) && !slices.ContainsFunc(known, is) {
+		if !c.meets(Local) && !slices.ContainsFunc(known, is) {
 			known = append(known, Cluster{Name: cmp.Or(c.Name, c.Server), Server: c.Server, Labels: map[string]string{}})
 		}
 	}

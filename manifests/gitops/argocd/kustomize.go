@@ -26,7 +26,7 @@ func (j *sourceJob) kustomize(ctx context.Context) (*render.Result, error) {
 	o := cmp.Or(j.source.Kustomize, &kustomizeOptions{})
 	request := KustomizeRequest{
 		Tree: j.tree, Path: j.dir, KubeVersion: plainVersion(o.KubeVersion), APIVersions: o.APIVersions,
-		EnableHelm: j.settings.EnableHelm,
+		EnableHelm: j.settings.EnableHelm || j.source.Plugin != nil,
 	}
 	file := render.KustomizationIn(j.tree.FS, j.dir)
 	if file == "" {

@@ -36,8 +36,8 @@ type TreeRequest struct {
 	// Hydrated is true if a hydrator writes the branch. Then the Renderer must read this branch and
 	// not the pinned commit.
 	Hydrated bool
-	// Top is true if the source is the top directory of the repository.
-	Top bool
+	// Dir is the directory of the source; "" if only files of the repository are read.
+	Dir string
 }
 
 // Tree is a repository at one commit.

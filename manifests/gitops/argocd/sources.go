@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -138,6 +139,9 @@ func (j *sourceJob) run(ctx context.Context) (*render.Result, error) {
 	if j.source.RepoURL == "" {
 		return nil, errors.New("repoURL is missing")
 	}
+	if j.options.Assume && j.source.mayBeChartArtifact() {
+		return j.chartArtifact(ctx)
+	}
 	if j.source.Chart != "" {
 		j.revision = j.source.TargetRevision
 		return j.helm(ctx)
@@ -148,7 +152,7 @@ func (j *sourceJob) run(ctx context.Context) (*render.Result, error) {
 		Revision:  j.source.TargetRevision,
 		TagPrefix: j.source.TagPrefix,
 		Hydrated:  j.source.hydrated,
-		Top:       path.Clean("./"+j.source.Path) == ".",
+		Dir:       path.Clean("./" + j.source.Path),
 	}
 	if j.tree, err = j.renderer.Tree(ctx, request); err != nil {
 		return nil, err
@@ -174,9 +178,39 @@ func (j *sourceJob) run(ctx context.Context) (*render.Result, error) {
 	case "kustomize":
 		return j.kustomize(ctx)
 	case "plugin":
+		if j.options.Assume && j.hasKustomizePlugin() {
+			return j.kustomize(ctx)
+		}
 		return nil, leaveOut("it needs a config management plugin, which is %w", manifests.Unsupported)
 	}
 	return j.directory(ctx)
+}
+
+// mayBeChartArtifact reports whether the source is a whole artifact in a registry. Those are usually charts.
+func (s source) mayBeChartArtifact() bool {
+	if !strings.HasPrefix(s.RepoURL, "oci://") || s.Kustomize != nil || s.Directory != nil {
+		return false
+	}
+	return s.Chart == path.Base(s.RepoURL) || s.Chart == "" && path.Clean("./"+s.Path) == "."
+}
+
+// chartArtifact renders an artifact as a chart. It leaves the Application out if that is not one.
+func (j *sourceJob) chartArtifact(ctx context.Context) (*render.Result, error) {
+	j.source.RepoURL, j.source.Chart, _ = strings.CutLast(strings.TrimRight(j.source.RepoURL, "/"), "/")
+	j.revision = j.source.TargetRevision
+	rendered, err := j.helm(ctx)
+	if errors.As(err, new(*manifests.FetchError)) {
+		return nil, leaveOut("%s; other OCI artifacts than charts are %w", err.Error(), manifests.Unsupported)
+	}
+	return rendered, err
+}
+
+// kustomizePlugin matches the usual names of a plugin that only runs kustomize build --enable-helm.
+var kustomizePlugin = regexp.MustCompile(`^kustomize(-build)?(-with|-enable)?-helm$`)
+
+func (j *sourceJob) hasKustomizePlugin() bool {
+	var plugin struct{ Name string }
+	return nested.Decode(j.source.Plugin, &plugin) == nil && kustomizePlugin.MatchString(plugin.Name) && j.exists("kustomization.yaml")
 }
 
 // absent returns the error for a source whose directory does not exist.

@@ -160,7 +160,7 @@ func (r *reader) inlineChart(spec ociSpec, request *ChartRequest) error {
 	switch {
 	case spec.URL == "":
 		return r.faultf(field, "has no url")
-	case spec.Verify != nil:
+	case spec.Verify != nil && !r.assume:
 		return r.signedChart(field, redact.URL(spec.URL))
 	case r.NoInlineOCI:
 		r.pitfallf(manifests.FluxWillFail, r.def.Origin, "%s: Flux will fail, because spec.chart.kind needs Flux 2.10: "+
@@ -243,7 +243,7 @@ func (e *Expander) chartOf(ctx context.Context, r *reader, field, namespace stri
 		request.Source.Declared = func(address string) (*ChartRepository, error) { return r.declared(ref.Namespace, address) }
 		return nil
 	}
-	if spec.Verify != nil { // Flux verifies only charts from chart repositories
+	if spec.Verify != nil && !r.assume { // Flux verifies only charts from chart repositories
 		return r.signedChart(field, spec.Chart)
 	}
 	o, ok := r.state.Get(id)
@@ -266,7 +266,7 @@ func (r *reader) chartRepository(o manifests.Object) (*ChartRepository, error) {
 	if _, err := decode(o, &spec); err != nil {
 		return nil, r.faultf("", "the spec of %s at %s cannot be read: %w", id, o.Origin, err)
 	}
-	credentials, err := r.credentials(id, spec.SecretRef)
+	credentials, err := r.login(id, spec.SecretRef)
 	if err != nil {
 		return nil, err
 	}

@@ -48,6 +48,13 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 		"needs %s, which is not in the repository: %w", id, manifests.NoBootstrapSecret)}
 }
 
+// goesWithout records that the definition is rendered without an object of Expander.Unknown, which format names.
+func (r *reader) goesWithout(id manifests.ID, format string) {
+	gap := manifests.Problemf(manifests.NotChecked, r.def.Origin, format, id)
+	gap.Object, gap.Subject, gap.Err = r.def.ID(), id.String(), manifests.NoBootstrapSecret
+	r.incomplete, r.warnings = true, append(r.warnings, gap)
+}
+
 // lookup implements ChartRequest.Lookup. Flux would find these objects, and would not correct a release that was
 // rendered without them.
 func (r *reader) lookup(id manifests.ID) (manifests.Object, map[string][]byte, bool) {

@@ -148,12 +148,12 @@ func (r *reader) readOCI(field string, id manifests.ID) (source.OCIReference, oc
 
 // ociReference converts the spec of an OCIRepository. id is the object that has it.
 func (r *reader) ociReference(field string, id manifests.ID, spec ociSpec) (source.OCIReference, error) {
-	if spec.Verify != nil {
+	if spec.Verify != nil && !r.assume {
 		// Refloat cannot check signatures of cosign or notation, and does not read the source without that.
 		return source.OCIReference{}, r.unsupportedf(field,
 			"names %s, whose spec.verify requires a signature, which only Flux can check: it is %w", id, manifests.Unsupported)
 	}
-	credentials, err := r.credentials(id, spec.SecretRef)
+	credentials, err := r.login(id, spec.SecretRef)
 	if err != nil {
 		return source.OCIReference{}, err
 	}

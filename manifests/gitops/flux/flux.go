@@ -92,8 +92,11 @@ type Expander struct {
 	// Closed is for callers that check what is written and have no keys. Encrypted objects stay
 	// encrypted, and a placeholder replaces their values in other units.
 	Closed bool
-	// Unknown has the ConfigMaps and Secrets with variables that nothing creates. Placeholders stand for their values.
+	// Unknown has the ConfigMaps and Secrets with variables or values that the manifests lack. Placeholders stand for those.
+	// It also has the results of UnlistedSource, for which this repository stands.
 	Unknown map[manifests.ID]bool
+	// Assume reads charts and artifacts without their signatures, and without credentials that are missing.
+	Assume bool
 	// KubeVersion is the Kubernetes version of the cluster; "" if it is unknown.
 	KubeVersion string
 	Behavior    Behavior
@@ -143,7 +146,7 @@ type Expansion struct {
 // It returns *NotYetError if an input is missing, *manifests.SkippedError if the definition cannot or must
 // not be expanded here, and a *manifests.Problem if the definition is invalid.
 func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, waitForOptional bool) (*Expansion, error) {
-	r := &reader{def: def, unit: UnitName(def.ID()), state: s, waitForOptional: waitForOptional, closed: e.Closed}
+	r := &reader{def: def, unit: UnitName(def.ID()), state: s, waitForOptional: waitForOptional, closed: e.Closed, assume: e.Assume}
 	r.Behavior = e.Behavior
 	var x *Expansion
 	var err error
@@ -192,8 +195,9 @@ type reader struct {
 	state           State
 	waitForOptional bool
 	closed          bool // same as Expander.Closed
+	assume          bool // same as Expander.Assume
 	warnings        []manifests.Problem
-	// incomplete is true if some variables are in an object of Expander.Unknown.
+	// incomplete is true if placeholders stand for some variables or values.
 	incomplete bool
 	// redact lists the values from Secrets in the values of a chart.
 	redact []string

@@ -122,7 +122,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 		return nil, err
 	}
 	var err error
-	if request.Values, err = r.values(spec); err != nil {
+	if request.Values, err = r.values(spec, e.Unknown); err != nil {
 		return nil, err
 	}
 	request.Redact, request.OfOtherUnits = r.redact, r.lookup
@@ -151,6 +151,9 @@ func (r *reader) unrendered(from ChartSource, err error) error {
 		return &manifests.SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf("spec.chart", "(%s) %w", from.From, skipped.Err)}
 	case own != nil:
 		return own
+	case r.assume && r.incomplete && !errors.As(err, new(*manifests.FetchError)):
+		return r.unsupportedf("spec.valuesFrom", "has values that are unknown here, and the chart fails without them: %s: %w",
+			err.Error(), manifests.NoBootstrapSecret)
 	}
 	return r.faultf("spec.chart", "(%s) cannot be rendered: %w", from.blamed(err), err)
 }

@@ -169,9 +169,7 @@ func (r *reader) variables(p *postBuild, unknown map[manifests.ID]bool) (envsubs
 		field := fmt.Sprintf("spec.postBuild.substituteFrom[%d]", i)
 		data, err := r.data(field, from.Kind, from.Name, from.Optional)
 		if waiting, ok := errors.AsType[*NotYetError](err); ok && unknown[waiting.Needs] {
-			gap := manifests.Problemf(manifests.NotChecked, r.def.Origin, "placeholders stand for the variables of %s", waiting.Needs)
-			gap.Object, gap.Subject, gap.Err = r.def.ID(), waiting.Needs.String(), manifests.NoBootstrapSecret
-			r.incomplete, r.warnings = true, append(r.warnings, gap)
+			r.goesWithout(waiting.Needs, "placeholders stand for the variables of %s")
 		} else if err != nil {
 			return nil, err
 		}

@@ -3,6 +3,7 @@ package flux
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"path"
@@ -71,6 +72,9 @@ func missing(r *reader, field string, id manifests.ID) error {
 }
 
 func (e *Expander) gitRepository(ctx context.Context, r *reader, field string, id manifests.ID, above []string) (*sourceTree, error) {
+	if e.Unknown[id] {
+		return e.own(r, gitSpec{}, id)
+	}
 	o, ok := r.state.Get(id)
 	if !ok {
 		if id.Name != Bootstrap {
@@ -194,6 +198,15 @@ func (r *reader) credentials(source manifests.ID, ref *local) (map[string][]byte
 	return data, nil
 }
 
+// login is credentials for a registry or a chart repository. Many are public, and have a login only for a higher rate limit.
+func (r *reader) login(source manifests.ID, ref *local) (map[string][]byte, error) {
+	data, err := r.credentials(source, ref)
+	if r.assume && errors.As(err, new(*NotYetError)) {
+		return nil, nil
+	}
+	return data, err
+}
+
 // included adds the files of included repositories to a tree.
 func (e *Expander) included(
 	ctx context.Context,
@@ -219,4 +232,22 @@ func (e *Expander) included(
 		}
 	}
 	return &sourceTree{files: files, where: t.where, prefix: t.prefix, commit: t.commit, own: t.own}, nil
+}
+
+// UnlistedSource returns the GitRepository of a Kustomization if the manifests lack it, and it seems to be this repository:
+// they have no other source for that, and it has the path. Terraform and the extensions of clouds create such a source.
+func (e *Expander) UnlistedSource(def manifests.Object, s State) (manifests.ID, bool) {
+	ref, dir := nested.Map(def.Object, "spec", "sourceRef"), clean(nested.String(def.Object, "spec", "path"))
+	namespace := cmp.Or(nested.String(ref, "namespace"), def.GetNamespace())
+	id := manifests.NewID(sourceKind(nested.String(ref, "kind")), namespace, nested.String(ref, "name"))
+	if _, err := fs.Stat(e.Snapshot.FS, dir); err != nil || dir == "." || id.Kind != "GitRepository" {
+		return id, false
+	}
+	for _, o := range s.List(id.GroupKind()) {
+		isOwn := o.GetName() == Bootstrap || e.Repository.With(e.Snapshot.URL).Has(nested.String(o.Object, "spec", "url"))
+		if isOwn || o.ID() == id {
+			return id, false
+		}
+	}
+	return id, true
 }

@@ -10,6 +10,7 @@ import (
 	"helm.sh/helm/v4/pkg/strvals"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
@@ -34,7 +35,7 @@ const (
 // values returns the values of a release. Those of spec.valuesFrom come first, in order, and
 // spec.values overrides them. As in Flux, a targetPath still wins where it writes into a mapping or
 // list that only spec.values has, because the merged values share those with spec.values.
-func (r *reader) values(spec helmReleaseSpec) (map[string]any, error) {
+func (r *reader) values(spec helmReleaseSpec, unknown map[manifests.ID]bool) (map[string]any, error) {
 	merged := map[string]any{}
 	inline, err := helm.Values{Inline: spec.Values}.Merge() // a copy in which all numbers are float64
 	if err != nil {
@@ -43,11 +44,17 @@ func (r *reader) values(spec helmReleaseSpec) (map[string]any, error) {
 	for i, from := range spec.ValuesFrom {
 		field := fmt.Sprintf("spec.valuesFrom[%d]", i)
 		data, err := r.data(field, from.Kind, from.Name, from.Optional)
-		if err != nil {
+		key := cmp.Or(from.ValuesKey, "values.yaml")
+		if waiting, ok := errors.AsType[*NotYetError](err); ok && unknown[waiting.Needs] {
+			data = map[string][]byte{key: []byte(anything)}
+			if from.TargetPath == "" { // a single value, such as a password, does not decide which objects there are
+				r.goesWithout(waiting.Needs, "the chart was rendered without the values in %s")
+			}
+		} else if err != nil {
 			return nil, err
 		}
-		key := cmp.Or(from.ValuesKey, "values.yaml")
 		text, ok := data[key]
+		r.incomplete = r.incomplete || r.closed && string(text) == anything
 		if from.Kind == "Secret" {
 			r.redact = append(r.redact, redact.In(text)...)
 		}
