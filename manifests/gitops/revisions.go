@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -51,17 +50,13 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 	return r.standIn(q)
 }
 
-// mainBranches are the usual names of a default branch.
-var mainBranches = []string{"main", "master", "trunk", "develop"}
-
 // standIn returns the rendered commit in place of another revision. A partial rendering skips the top directory of
 // another branch: such a branch holds the rendered manifests of one environment, and is unlike this commit. With
 // Options.Assume, it also skips a directory that only the other revision may have.
 func (r *argoRenderer) standIn(q argocd.TreeRequest) (argocd.Tree, error) {
-	isMain := slices.Contains(mainBranches, strings.TrimPrefix(q.Revision, "refs/heads/"))
 	_, absent := fs.Stat(r.tool.snapshot.FS, cmp.Or(q.Dir, "."))
 	unlike := q.Dir == "." && !source.IsVersion(q.Revision) || absent != nil && r.options.Assume
-	if r.options.Mode.skips() && unlike && !isMain {
+	if r.options.Mode.skips() && unlike && !source.IsMainBranch(q.Revision) {
 		return argocd.Tree{}, fmt.Errorf("%w: revision %s of this repository is %w",
 			argocd.ErrUnavailable, shortened(q.Revision), manifests.OtherBranch)
 	}

@@ -332,3 +332,8 @@ func IsRange(revision string) bool {
 func OnlyRange(revision string) bool {
 	return IsRange(revision) && strings.ContainsAny(revision, "*^~ <>=|")
 }
+
+// IsMainBranch reports whether a branch has one of the usual names of a default branch.
+func IsMainBranch(name string) bool {
+	return slices.Contains([]string{"main", "master", "trunk", "develop"}, strings.TrimPrefix(name, "refs/heads/"))
+}

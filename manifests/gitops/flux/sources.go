@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
@@ -109,7 +110,7 @@ func (e *Expander) gitRepository(ctx context.Context, r *reader, field string, i
 // isOwn reports whether a GitRepository is the repository that is being rendered.
 func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
 	if e.Repository.With(e.Snapshot.URL).Has(spec.URL) {
-		return o.GetName() == Bootstrap || e.sameRef(spec.Ref)
+		return o.GetName() == Bootstrap || e.sameRef(spec.Ref) && !e.onlyOnBranch(r, spec.Ref.Branch)
 	}
 	if o.GetName() != Bootstrap {
 		return false
@@ -124,6 +125,15 @@ func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
 			o.GetNamespace(), o.GetName(), redact.URL(spec.URL))
 	}
 	return true
+}
+
+// onlyOnBranch reports whether a definition seems to read a branch with other content, because the snapshot lacks its path.
+func (e *Expander) onlyOnBranch(r *reader, branch string) bool {
+	if !e.Assume || branch == "" || source.IsMainBranch(branch) || e.Snapshot.Reference() == "refs/heads/"+branch {
+		return false
+	}
+	_, err := fs.Stat(e.Snapshot.FS, clean(nested.String(r.def.Object, "spec", "path")))
+	return err != nil
 }
 
 // isOwnArtifact reports whether Flux was installed to sync a directory of the snapshot from an OCIRepository. CI then
