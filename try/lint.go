@@ -106,9 +106,9 @@ func (t *Trial) addWithSpokes(ctx context.Context, hub checked, before *lint.Rep
 
 // onlyDefinitions reports whether objects only tell Flux or Argo CD what to deploy.
 func onlyDefinitions(objects []manifests.Object) bool {
+	others := []schema.GroupKind{index.Application, index.ApplicationSet, index.AppProject, index.Namespace}
 	return !slices.ContainsFunc(objects, func(o manifests.Object) bool {
-		gk := o.GroupKind()
-		return !flux.Owns(gk) && !slices.Contains([]schema.GroupKind{index.Application, index.ApplicationSet, index.AppProject, index.Namespace}, gk)
+		return !flux.Owns(o.GroupKind()) && !slices.Contains(others, o.GroupKind())
 	})
 }
 
@@ -226,7 +226,7 @@ func (t *Trial) ofPath(c target, p string, found []manifests.Problem) []manifest
 	template, ofTemplate := errors.AsType[*helm.TemplateError](f.Err)
 	neverRenders := isChart && ofTemplate && template.Syntax
 	alternatives := t.survey.Guessed && len(c.Paths) > 1 && f.Rule == manifests.DuplicateObject // files that are applied one by one
-	if !slices.Contains(c.Guessed, p) && !alternatives || f.Unchecked() || neverRenders {
+	if !slices.Contains(slices.Concat(c.Guessed, c.Beside), p) && !alternatives || f.Unchecked() || neverRenders {
 		found[0].Hides = true
 		return found
 	}
@@ -289,6 +289,7 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	for _, s := range t.config.Assume.Secrets {
 		now.Report.Needs = append(now.Report.Needs, lint.Need{What: "Secret " + s + ", as " + repoconfig.File + " says"})
 	}
+	now.doubtBeside()
 	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)
 	c.Ignored = append(c.Ignored, t.ignoredFiles()...)
 	c.target, c.read, c.Left = now.target, now.read, now.left
@@ -305,6 +306,22 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	}
 	t.done(marks[c.Verdict], "Lint", began, c.Name())
 	t.warnings = append(t.warnings, now.Warnings...)
+}
+
+// doubtBeside turns the invalid objects in files beside a root into warnings and a gap. Nothing refers to such a file, so it
+// may be an example, a template, or a patch for kubectl.
+func (c *checked) doubtBeside() {
+	var files []string
+	for i, f := range c.Report.Findings {
+		if f.Severity == lint.Error && slices.Contains(c.target.Beside, f.File) && strings.HasPrefix(f.Rule, "invalid-") {
+			c.Report.Findings[i].Severity = lint.Warning
+			c.Report.Findings[i].Message += "; Refloat only assumes that this file is applied with the root"
+			files = append(files, f.File)
+		}
+	}
+	if len(files) > 0 {
+		c.Gaps = append(c.Gaps, "it is unknown whether you apply "+some(text.Distinct(files)))
+	}
 }
 
 // content matches a line of YAML that is more than a comment or a separator.

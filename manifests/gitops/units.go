@@ -129,6 +129,7 @@ func (n *planner) widen() {
 		}
 	}
 	waitsFor := func(unit string) []string { return declared[unit] }
+	n.findDeadlock(declared, func(p *planned) []*planned { return includes(p, children, byDefinition) })
 	for _, p := range n.all {
 		has := map[string]bool{p.Name: true}
 		queue := slices.Clone(p.After)
@@ -156,6 +157,28 @@ func (n *planner) widen() {
 	}
 	for _, p := range n.all {
 		p.Ready.Objects = slices.DeleteFunc(p.Ready.Objects, func(id manifests.ID) bool { return byDefinition[id] != nil })
+	}
+}
+
+// findDeadlock reports a Kustomization whose health includes another one that waits for it. Refloat would get past that.
+func (n *planner) findDeadlock(declared map[string][]string, included func(*planned) []*planned) {
+	checks := map[string][]string{}
+	for _, p := range n.all {
+		for _, child := range included(p) {
+			if child != p && p.def.GroupKind() == index.FluxKustomization && child.def.GroupKind() == index.FluxKustomization {
+				checks[p.Name] = append(checks[p.Name], child.Name)
+			}
+		}
+	}
+	waitsFor := func(unit string) []string { return slices.Concat(declared[unit], checks[unit]) }
+	for _, p := range n.all {
+		for _, child := range checks[p.Name] {
+			if manifests.Reachable(waitsFor(child), waitsFor)[p.Name] {
+				n.warnings = append(n.warnings, manifests.Problemf(manifests.FluxWillFail, p.Origin,
+					"%s waits until %s is ready, which waits for the first: remove wait, the health check or dependsOn", p.Name, child))
+				return
+			}
+		}
 	}
 }
 

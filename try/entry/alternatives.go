@@ -144,6 +144,9 @@ func (s *scanner) cluster(name string, group []*entry) Cluster {
 			p = path.Dir(p)
 		}
 		c.Paths = append(c.Paths, p)
+		if e.beside && e.form == plainFile {
+			c.Beside = append(c.Beside, e.path)
+		}
 		if e.values != "" {
 			c.Values[p] = []string{e.values}
 		}

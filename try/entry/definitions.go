@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -74,6 +75,9 @@ func (s *scanner) sources(p *part, value any) {
 		if v["exclude"] != true && v["op"] == nil { // a JSON patch has a path too
 			p.refer(nested.String(v, "path"))
 		}
+		if s.isTop(v) {
+			p.deploys = append(p.deploys, s.top(nested.Bool(v, "directory", "recurse")))
+		}
 		if exclude := nested.String(v, "directory", "exclude"); exclude != "" {
 			p.excludes[pattern(nested.String(v, "path"))] = exclude
 		}
@@ -84,6 +88,24 @@ func (s *scanner) sources(p *part, value any) {
 			}
 		}
 	}
+}
+
+// isTop reports whether a source of Argo CD is the top directory of this repository, on its main branch.
+func (s *scanner) isTop(v map[string]any) bool {
+	revision := nested.String(v, "targetRevision")
+	isMain := revision == "" || revision == "HEAD" || source.IsMainBranch(revision)
+	isOwn := func(own string) bool {
+		return source.CanonicalURL(own) == source.CanonicalURL(nested.String(v, "repoURL"))
+	}
+	return v["path"] != nil && cleaned(nested.String(v, "path")) == "." && isMain && slices.ContainsFunc(s.remotes, isOwn)
+}
+
+// top returns the pattern for what Argo CD reads in the top directory.
+func (s *scanner) top(recurse bool) string {
+	if recurse || render.KustomizationIn(s.files, ".") != "" || len(s.read("Chart.yaml")) > 0 {
+		return "."
+	}
+	return "*.y*ml"
 }
 
 var (

@@ -41,6 +41,8 @@ type Cluster struct {
 	Values map[string][]string
 	// Guessed are those of the paths that may not be deployed at all, or not without values.
 	Guessed []string
+	// Beside are the files that count only because they are beside a root, or in a directory such as bootstrap.
+	Beside []string
 }
 
 // Unread is a file of another tool.
@@ -68,7 +70,7 @@ func (u Unread) Name() string {
 //
 // Roots and guesses form one cluster, unless some are alternatives, such as overlays of one base.
 func Find(files fs.FS, dir string, remotes []string) *Survey {
-	s := &scanner{files: files, from: dir}
+	s := &scanner{files: files, from: dir, remotes: remotes}
 	s.scan(".", false)
 	s.skipCredentials()
 	s.leaveToTools()
@@ -331,6 +333,7 @@ func rooted(entries []*entry) []*entry {
 		beside := func(root *entry) bool {
 			return root.form == plainFile && e.form == plainFile && path.Dir(e.path) == path.Dir(root.path)
 		}
+		e.beside = !e.root
 		installs := func(p *part) bool { return slices.ContainsFunc(p.includes, argoInstallation.MatchString) }
 		return !e.root && !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path) &&
 			!slices.ContainsFunc(slices.Collect(maps.Keys(e.reaches)), installs)

@@ -96,6 +96,8 @@ type entry struct {
 	reaches map[*part]bool
 	// root is true if it has definitions, and leads if those deploy other parts of the repository.
 	root, leads bool
+	// beside is true if it is no root, and is probably applied with one.
+	beside bool
 	// values is the file of one environment of a chart, and label the name of the environment that the entry is for.
 	values, label string
 }

@@ -60,8 +60,10 @@ type part struct {
 type scanner struct {
 	files fs.FS
 	// from is the directory that the user asked for.
-	from  string
-	parts []*part
+	from string
+	// remotes are the addresses of the repository.
+	remotes []string
+	parts   []*part
 	// synced are the directories of flux bootstrap.
 	synced []string
 	// probing is true if the scanner only looks into a directory for setAside.

@@ -39,6 +39,7 @@ func fileFaults(c *checker) {
 		}
 		out := withoutObject(name, f.Origin, strings.ReplaceAll(f.Message, "\n", " "))
 		out.Subject = cmp.Or(f.Subject, sharedCause(obstacle))
+		out.Missing = f.Missing
 		out.chart = errors.Is(f.Err, errChartSkipped)
 		switch {
 		case name == manifests.MissingDependency && slices.ContainsFunc(c.Items, func(it *item) bool {

@@ -148,6 +148,8 @@ func (f Finding) cause() string {
 		cause = f.Origin.String()
 	case f.Rule == manifests.InvalidObject && f.Origin.Line > 0:
 		cause = f.Origin.String() + strings.ReplaceAll(f.Message, f.Object.String(), "")
+	case f.Rule == "nondeterministic-render":
+		cause = f.Origin.Unit
 	case f.Rule == "image-from-own-registry":
 		cause, _, _ = strings.Cut(f.Subject, "/")
 	case f.Rule == "sync-wave-contradiction", f.Rule == "retired-operator-api":

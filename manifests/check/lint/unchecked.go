@@ -90,15 +90,20 @@ func uncheckedFix(obstacle manifests.Obstacle) string {
 // Unchecked returns a text such as "3 charts could not be checked"; "" if everything was read.
 func (r *Report) Unchecked() string {
 	n, noun := 0, "chart"
+	inputs := map[manifests.ID]bool{}
 	for _, f := range r.Findings {
 		if !f.Unchecked() {
+			continue
+		}
+		if f.Missing.Name != "" { // the parts that read it were checked with placeholders
+			inputs[f.Missing], noun = true, "source"
 			continue
 		}
 		if n += 1 + len(f.Also) + f.Repeats; f.Object.Kind != "HelmRelease" && !f.chart {
 			noun = "source"
 		}
 	}
-	if n == 0 {
+	if n += len(inputs); n == 0 {
 		return ""
 	}
 	return text.Count(n, noun) + " could not be checked"

@@ -52,6 +52,7 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 func (r *reader) goesWithout(id manifests.ID, format string) {
 	gap := manifests.Problemf(manifests.NotChecked, r.def.Origin, format, id)
 	gap.Object, gap.Subject, gap.Err = r.def.ID(), id.String(), manifests.NoBootstrapSecret
+	gap.Missing = id
 	r.incomplete, r.warnings = true, append(r.warnings, gap)
 }
 

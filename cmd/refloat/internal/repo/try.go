@@ -105,7 +105,8 @@ func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	flags.BoolVar(&o.lintOnly, "lint-only", false, "skip the drill")
 	flags.StringArrayVar(&o.values, "values", nil, "values file for the chart that is checked, relative to DIR (repeatable)")
 	flags.StringVar(&o.rendered, "rendered", "", "check the manifests that another tool wrote to this directory, as one cluster")
-	flags.BoolVar(&o.explain, "explain", false, "print all findings, and list every file: deployed to which cluster, not deployed, or not understood")
+	flags.BoolVar(&o.explain, "explain", false,
+		"print all findings, and list every file: deployed to which cluster, not deployed, or not understood")
 	flags.BoolVar(&o.init, "init", false,
 		"write "+repoconfig.File+" with the clusters that were found and what they need from outside Git by design, and skip the drill")
 	flags.StringVar(&o.base, "base", "", "show only findings that this commit, branch or tag does not have")
