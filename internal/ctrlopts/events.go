@@ -5,9 +5,11 @@ import (
 	"sync/atomic"
 
 	"k8s.io/client-go/util/workqueue"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
@@ -47,3 +49,9 @@ func OnChange(add func(context.Context, client.Object, Queue)) handler.Funcs {
 		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q Queue) { add(ctx, e.Object, q) },
 	}
 }
+
+// Edited limits a watch to objects that are new or gone, or whose spec has changed.
+var Edited = builder.WithPredicates(predicate.GenerationChangedPredicate{})
+
+// NotOnCreate is the CreateFunc of a predicate that ignores new objects, and those that exist when the controller starts.
+func NotOnCreate(event.CreateEvent) bool { return false }

@@ -45,7 +45,7 @@ func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock) error {
 			predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: ctrlopts.Updates(planChanged)},
 		))).
 		Watches(&v1beta1.RecoveryRun{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: ctrlopts.Updates(runChanged)})).
-		Watches(&v1beta1.RecoverySchedule{}, all, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1beta1.RecoverySchedule{}, all, ctrlopts.Edited).
 		Watches(&v1beta1.ClusterRecord{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: ctrlopts.Updates(recordChanged)})).
 		Watches(&v1beta1.FailoverPolicy{}, all).
 		WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).
@@ -89,10 +89,7 @@ func recordChanged(was, is *v1beta1.ClusterRecord) bool {
 func notifiersOfNamespace(cache client.Reader) handler.EventHandler {
 	return ctrlopts.OnChange(func(ctx context.Context, o client.Object, q ctrlopts.Queue) {
 		list := &v1beta1.NotifierList{}
-		if err := cache.List(ctx, list, client.InNamespace(o.GetNamespace()), client.UnsafeDisableDeepCopy); err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "cannot list notifiers")
-			return
-		}
+		ctrlopts.ListCached(ctx, cache, list, client.InNamespace(o.GetNamespace()))
 		delay := gather
 		if policy, ok := o.(*v1beta1.FailoverPolicy); ok && detect.Unresolved(policy) != nil {
 			delay = gatherOutages

@@ -52,7 +52,7 @@ func TestMarkThatTheRecordLostStopsAStartedRun(t *testing.T) {
 func TestMarkKeepsAVerifiedClusterFromItsHub(t *testing.T) {
 	w := newStoring(t, withHub)
 	w.stopIn(w.start("run", v1beta1.OperationRebuild, nil), v1beta1.PhaseRegister)
-	woken := func() int { return len(stoppedBy(w.store.Store)(t.Context(), w.planNow())) }
+	woken := func() int { return len((wakes{cached: w.store.Store}).stoppedBy(t.Context(), w.planNow())) }
 	before := woken()
 	if w.mark(metav1.NewTime(w.clock.Now())); before != 0 || woken() != 1 {
 		t.Errorf("the plan wakes %d runs, and %d with the mark", before, woken())

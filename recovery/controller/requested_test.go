@@ -107,7 +107,7 @@ func TestRequestedBy(t *testing.T) {
 			w.must(w.store.Store.Status().Update(t.Context(), run))
 		}
 	}
-	if got := requestedBy(w.store.Store)(t.Context(), w.nightly()); len(got) != 1 || got[0].Name != "waits" {
+	if got := (wakes{cached: w.store.Store}).requestedBy(t.Context(), w.nightly()); len(got) != 1 || got[0].Name != "waits" {
 		t.Errorf("woken: %v", got)
 	}
 }

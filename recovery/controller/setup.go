@@ -58,7 +58,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		return err
 	}
 	r := newReconciler(mgr.GetClient(), clusters.Reader, clusters, o, mgr.GetEventRecorder("refloat"), func(work func()) { go work() }, notify)
-	if r.scheduler, err = direct(mgr, o.Scheduler); err != nil {
+	if r.scheduler, err = ctrlopts.Direct(mgr, o.Scheduler); err != nil {
 		return err
 	}
 	r.AssumeRole = clusters.Workloads().AssumeRoleWith
@@ -107,16 +107,16 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported source.Source) 
 		return ctrlopts.Normal
 	})
 	concerned := predicate.Or[client.Object](predicate.NewPredicateFuncs(r.concerns), predicate.LabelChangedPredicate{})
-	awaited := handler.EnqueueRequestsFromMapFunc(awaitedBy(cached))
+	w := wakes{cached: cached, role: o.Role, maxActive: o.MaxActive}
+	awaited := handler.EnqueueRequestsFromMapFunc(w.awaitedBy)
 	b := ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryrun").
 		For(&v1beta1.RecoveryRun{}, builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork), concerned)).
 		Watches(&v1beta1.RunApproval{}, handler.EnqueueRequestsFromMapFunc(approvedRun)).
-		Watches(&v1beta1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(waitingForTurn(cached)),
-			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(stoppedBy(cached)),
+		Watches(&v1beta1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(w.waitingForTurn), ctrlopts.Edited).
+		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(w.stoppedBy),
 			builder.WithPredicates(predicate.Or[client.Object](editedOrGone, newlyMarked))).
-		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(workingOn(cached, o.Role))).
+		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(w.workingOn)).
 		Watches(&v1beta1.ClusterRecord{}, awaited).
 		Watches(&v1beta1.FailoverPolicy{}, awaited).
 		Watches(&v1beta1.RecoverySchedule{}, awaited).
@@ -127,14 +127,14 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported source.Source) 
 		return b.Complete(r)
 	}
 	if o.Role.Coordinates() {
-		b.Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(waitingForShard(cached)),
+		b.Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(w.waitingForShard),
 			builder.WithPredicates(predicate.LabelChangedPredicate{}))
 	}
-	next := handler.EnqueueRequestsFromMapFunc(waitingBehind(cached, o.MaxActive))
+	next := handler.EnqueueRequestsFromMapFunc(w.waitingBehind)
 	return b.Watches(&v1beta1.RecoveryRun{}, next, builder.WithPredicates(gaveWay)).
-		Watches(&v1beta1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(drillsInTheWay(cached)),
+		Watches(&v1beta1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(w.drillsInTheWay),
 			builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork))).
-		Watches(&v1beta1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(requestedBy(cached)), builder.WithPredicates(editedOrGone)).
+		Watches(&v1beta1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(w.requestedBy), builder.WithPredicates(editedOrGone)).
 		Complete(r)
 }
 
@@ -154,15 +154,15 @@ func NewClusters(mgr ctrl.Manager, o Options) (*capi.Clusters, error) {
 	if err := rest.LoadTLSFiles(own); err != nil {
 		return nil, fmt.Errorf("read the certificates of the management cluster: %w", err)
 	}
-	applier, err := direct(mgr, o.Applier)
+	applier, err := ctrlopts.Direct(mgr, o.Applier)
 	if err != nil {
 		return nil, err
 	}
-	destroyer, err := direct(mgr, o.Destroyer)
+	destroyer, err := ctrlopts.Direct(mgr, o.Destroyer)
 	if err != nil {
 		return nil, err
 	}
-	planner, err := direct(mgr, mgr.GetConfig())
+	planner, err := ctrlopts.Direct(mgr, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -177,19 +177,6 @@ func NewClusters(mgr ctrl.Manager, o Options) (*capi.Clusters, error) {
 		Labels:    o.Role.Labels(),
 		Shared:    capi.NewSharedReads(),
 	}, nil
-}
-
-// direct returns a client without a cache, with its own credentials. It uses the manager's
-// RESTMapper.
-func direct(mgr ctrl.Manager, config *rest.Config) (client.Client, error) {
-	if config == nil {
-		config = mgr.GetConfig()
-	}
-	c, err := client.NewWithWatch(config, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
-	if err != nil {
-		return nil, fmt.Errorf("set up the controller for runs: connect to the management cluster: %w", err)
-	}
-	return c, nil
 }
 
 // newReconciler connects the parts of a Reconciler. spawn starts long work, and notify wakes a run.

@@ -27,9 +27,10 @@ const (
 // setUpCoordinator adds what assigns the plans to shards, and what finds shards without a controller.
 func (r *Reconciler) setUpCoordinator(mgr ctrl.Manager, o Options, notify func(client.ObjectKey)) error {
 	leases := &shard.Leases{Reader: o.ShardLeases, Namespace: o.ShardLeasesIn, Role: o.Role, Clock: o.Clock}
+	w := wakes{cached: mgr.GetCache()}
 	leases.Changed = func(ctx context.Context) {
 		hasWork := func(run *v1beta1.RecoveryRun) bool { return queue.HasWork(run) }
-		for _, run := range runsAmong(ctx, mgr.GetCache(), "", queue.Present(), hasWork) {
+		for _, run := range w.runsAmong(ctx, "", queue.Present(), hasWork) {
 			notify(run.NamespacedName)
 		}
 	}

@@ -32,7 +32,7 @@ func TestWhatWakesAFinishedRun(t *testing.T) {
 		"the record of another cluster": {&v1beta1.ClusterRecord{ObjectMeta: named("other")}, 0},
 		"a policy of another namespace": {&v1beta1.FailoverPolicy{Namespace: "other"}, 0},
 	} {
-		if woken := awaitedBy(w.store.Store)(t.Context(), test.changed); len(woken) != test.want {
+		if woken := (wakes{cached: w.store.Store}).awaitedBy(t.Context(), test.changed); len(woken) != test.want {
 			t.Errorf("%s wakes %v, want %d runs", name, woken, test.want)
 		}
 	}

@@ -87,11 +87,7 @@ func (l *Leases) look(ctx context.Context, name string) {
 	now := before.next(lease, l.Clock.Now())
 	l.seen[name] = now
 	l.mu.Unlock()
-	if now.down {
-		up.WithLabelValues(name).Set(0)
-	} else {
-		up.WithLabelValues(name).Set(1)
-	}
+	up.WithLabelValues(name).Set(ctrlopts.Flag(!now.down))
 	if now.down != before.down {
 		l.Changed(ctx)
 	}

@@ -60,36 +60,39 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	if err := indexes(mgr.GetFieldIndexer()); err != nil {
 		return err
 	}
-	writer, reader, err := clients(mgr, o.Access)
+	writer, err := ctrlopts.Cached(mgr, o.Access)
 	if err != nil {
 		return err
 	}
-	records, err := client.New(mgr.GetConfig(), client.Options{
-		Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(), HTTPClient: mgr.GetHTTPClient(),
-	})
+	reader, err := ctrlopts.Direct(mgr, o.Access)
 	if err != nil {
-		return fmt.Errorf("set up the schedule controller: connect to the management cluster: %w", err)
+		return err
+	}
+	records, err := ctrlopts.Direct(mgr, nil)
+	if err != nil {
+		return err
 	}
 	ofSchedules, ofPlans := &ctrlopts.Trigger{}, &ctrlopts.Trigger{}
 	r := newReconciler(writer, reader, records, mgr.GetEventRecorder("refloat-schedules"), o, ofSchedules.Wake, ofPlans.Wake)
 	cached := mgr.GetCache()
+	w := wakes{cached: cached, system: o.System}
 	scheduled := ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryschedule").
-		For(&v1beta1.RecoverySchedule{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1beta1.RecoveryPlan{}, gathered(cached, schedulesOfPlan(cached)), builder.WithPredicates(planEdited)).
+		For(&v1beta1.RecoverySchedule{}, ctrlopts.Edited).
+		Watches(&v1beta1.RecoveryPlan{}, gathered(cached, w.schedulesOfPlan), builder.WithPredicates(planEdited)).
 		Watches(&v1beta1.ClusterRecord{}, gathered(cached, schedulesOfRecord), builder.WithPredicates(statusChanged)).
-		Watches(&v1beta1.Hold{}, gathered(cached, schedulesOfHold(cached, o.System))).
+		Watches(&v1beta1.Hold{}, gathered(cached, w.schedulesOfHold)).
 		WatchesRawSource(ofSchedules).
 		WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff))
 	planned := ctrl.NewControllerManagedBy(mgr).
 		Named("scheduledplan").
 		For(&v1beta1.RecoveryPlan{}, builder.WithPredicates(predicate.Or(planEdited, newVerdict))).
-		Watches(&v1beta1.ClusterRecord{}, handler.EnqueueRequestsFromMapFunc(plansOfRecord(cached)), builder.WithPredicates(statusChanged)).
+		Watches(&v1beta1.ClusterRecord{}, handler.EnqueueRequestsFromMapFunc(w.plansOfRecord), builder.WithPredicates(statusChanged)).
 		Watches(&v1beta1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(plansOfRun), builder.WithPredicates(runMoved)).
-		Watches(&v1beta1.Hold{}, handler.EnqueueRequestsFromMapFunc(plansOfHold(cached, o.System))).
+		Watches(&v1beta1.Hold{}, handler.EnqueueRequestsFromMapFunc(w.plansOfHold)).
 		WatchesRawSource(ofPlans).
 		WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff))
-	err = errors.Join(
+	return errors.Join(
 		scheduled.Complete(reconcile.Func(r.ReconcileSchedule)),
 		planned.Complete(reconcile.Func(r.ReconcilePlan)),
 		mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
@@ -97,10 +100,6 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 			return nil
 		})),
 	)
-	if err != nil {
-		return fmt.Errorf("set up the schedule controller: %w", err)
-	}
-	return nil
 }
 
 // wakeAll triggers all schedules and their plans.
@@ -132,24 +131,6 @@ func newReconciler(
 		r.looks = newLooks(o.InUse, o.Clock.Now, wakePlan)
 	}
 	return r
-}
-
-// clients returns a client that reads from the manager's cache, and a reader that does not.
-func clients(mgr ctrl.Manager, access *rest.Config) (client.Client, client.Reader, error) {
-	if access == nil {
-		return mgr.GetClient(), mgr.GetAPIReader(), nil
-	}
-	options := client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()}
-	direct, err := client.New(access, options)
-	if err != nil {
-		return nil, nil, fmt.Errorf("set up the schedule controller: connect to the management cluster: %w", err)
-	}
-	options.Cache = &client.CacheOptions{Reader: mgr.GetCache()}
-	cached, err := client.New(access, options)
-	if err != nil {
-		return nil, nil, fmt.Errorf("set up the schedule controller: connect to the management cluster: %w", err)
-	}
-	return cached, direct, nil
 }
 
 // indexes adds indexes to the cache: by plan, and for plans by cluster.

@@ -85,17 +85,22 @@ func requestFor(namespace, name string) reconcile.Request {
 	return reconcile.Request{Namespace: namespace, Name: name}
 }
 
-func schedulesOfPlan(cached client.Reader) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
-		all, err := schedulesOf(ctx, cached, o.(*v1beta1.RecoveryPlan))
-		if err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "cannot read the cache")
-		}
-		for _, s := range all {
-			requests = append(requests, requestFor(s.Namespace, s.Name))
-		}
-		return requests
+// wakes finds the schedules and plans that an event concerns. Its methods that take an object are of the type handler.MapFunc.
+type wakes struct {
+	cached client.Reader
+	// system is the namespace whose holds are for all plans.
+	system string
+}
+
+func (w wakes) schedulesOfPlan(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+	all, err := schedulesOf(ctx, w.cached, o.(*v1beta1.RecoveryPlan))
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot read the cache")
 	}
+	for _, s := range all {
+		requests = append(requests, requestFor(s.Namespace, s.Name))
+	}
+	return requests
 }
 
 func schedulesOfRecord(_ context.Context, o client.Object) (requests []reconcile.Request) {
@@ -105,44 +110,36 @@ func schedulesOfRecord(_ context.Context, o client.Object) (requests []reconcile
 	return requests
 }
 
-func schedulesOfHold(cached client.Reader, system string) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
-		for _, plan := range heldPlans(ctx, cached, o.(*v1beta1.Hold), system) {
-			requests = append(requests, schedulesOfPlan(cached)(ctx, &plan)...)
-		}
-		return requests
+func (w wakes) schedulesOfHold(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+	for _, plan := range w.heldPlans(ctx, o.(*v1beta1.Hold)) {
+		requests = append(requests, w.schedulesOfPlan(ctx, &plan)...)
 	}
+	return requests
 }
 
-func plansOfHold(cached client.Reader, system string) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return ctrlopts.Requests(heldPlans(ctx, cached, o.(*v1beta1.Hold), system), nil)
-	}
+func (w wakes) plansOfHold(ctx context.Context, o client.Object) []reconcile.Request {
+	return ctrlopts.Requests(w.heldPlans(ctx, o.(*v1beta1.Hold)), nil)
 }
 
 // heldPlans returns the plan of a hold. Without one, it returns the plans of its namespace, or all if it is in the controller's.
-func heldPlans(ctx context.Context, cached client.Reader, hold *v1beta1.Hold, system string) []v1beta1.RecoveryPlan {
-	options := []client.ListOption{client.UnsafeDisableDeepCopy}
+func (w wakes) heldPlans(ctx context.Context, hold *v1beta1.Hold) []v1beta1.RecoveryPlan {
+	var options []client.ListOption
 	if ref := hold.Spec.PlanRef; ref != nil {
 		options = append(options, client.InNamespace(hold.Namespace), client.MatchingFields{indexPlan: ref.Name})
-	} else if hold.Namespace != system {
+	} else if hold.Namespace != w.system {
 		options = append(options, client.InNamespace(hold.Namespace))
 	}
 	list := &v1beta1.RecoveryPlanList{}
-	if err := cached.List(ctx, list, options...); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "cannot read the cache")
-	}
+	ctrlopts.ListCached(ctx, w.cached, list, options...)
 	return list.Items
 }
 
-func plansOfRecord(cached client.Reader) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		plans, err := plansOfCluster(ctx, cached, o.GetNamespace(), o.GetName())
-		if err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "cannot read the cache")
-		}
-		return ctrlopts.Requests(plans, nil)
+func (w wakes) plansOfRecord(ctx context.Context, o client.Object) []reconcile.Request {
+	plans, err := plansOfCluster(ctx, w.cached, o.GetNamespace(), o.GetName())
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot read the cache")
 	}
+	return ctrlopts.Requests(plans, nil)
 }
 
 func plansOfRun(_ context.Context, o client.Object) (requests []reconcile.Request) {

@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	controlplanev1 "github.com/refloat-dev/refloat/providers/local/api/controlplane/v1alpha1"
 	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/local/assets"
@@ -70,11 +70,9 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		o.Clock = clock.RealClock{}
 	}
 	// This client reads single Secrets by name. A cache would contain all of them.
-	direct, err := client.New(mgr.GetConfig(), client.Options{
-		HTTPClient: mgr.GetHTTPClient(), Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(),
-	})
+	direct, err := ctrlopts.Direct(mgr, nil)
 	if err != nil {
-		return fmt.Errorf("set up the local provider: connect to the management cluster: %w", err)
+		return fmt.Errorf("set up the local provider: %w", err)
 	}
 	if o.Driver == nil {
 		o.Driver = &fleet.Real{Binaries: o.Binaries, Nodes: o.Nodes, AuditPolicy: o.AuditPolicy, Clock: o.Clock, Log: o.Log}
@@ -107,8 +105,7 @@ func setupClusters(ctx context.Context, mgr ctrl.Manager, o Options, planes Plan
 	c := mgr.GetClient()
 	return ctrl.NewControllerManagedBy(mgr).
 		For(&infrav1.LocalCluster{}, builder.WithPredicates(predicates.ResourceIsNotExternallyManaged(mgr.GetScheme(), log))).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(fromCluster(localClusterKind)),
-			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(fromCluster(localClusterKind)), ctrlopts.Edited).
 		Watches(&controlplanev1.LocalControlPlane{}, handler.EnqueueRequestsFromMapFunc(fromSibling(c, localClusterKind))).
 		WatchesRawSource(planeEvents(planes, c, localClusterKind)).
 		WithOptions(o.controller()).
@@ -120,10 +117,8 @@ func setupControlPlanes(mgr ctrl.Manager, o Options, planes Planes, direct clien
 	return ctrl.NewControllerManagedBy(mgr).
 		For(&controlplanev1.LocalControlPlane{}).
 		Owns(&corev1.Secret{}, builder.OnlyMetadata, builder.MatchEveryOwner).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(fromCluster(localControlPlaneKind)),
-			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&infrav1.LocalCluster{}, handler.EnqueueRequestsFromMapFunc(fromSibling(c, localControlPlaneKind)),
-			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(fromCluster(localControlPlaneKind)), ctrlopts.Edited).
+		Watches(&infrav1.LocalCluster{}, handler.EnqueueRequestsFromMapFunc(fromSibling(c, localControlPlaneKind)), ctrlopts.Edited).
 		WatchesRawSource(planeEvents(planes, c, localControlPlaneKind)).
 		WithOptions(o.controller()).
 		Complete(&controlPlaneReconciler{

@@ -79,20 +79,15 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		return ctrlopts.Normal
 	})
 	r.news.plans = mgr.GetCache()
-	err := ctrl.NewControllerManagedBy(mgr).
+	return ctrl.NewControllerManagedBy(mgr).
 		Named("check").
 		Watches(&v1beta1.RecoveryPlan{}, r.debounced(),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
-		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(r.affectedBy),
-			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(r.affectedBy), ctrlopts.Edited).
 		Watches(&v1beta1.RecoveryRun{}, r.debounced(), builder.WithPredicates(ends)).
 		WatchesRawSource(&r.news.trigger).
 		WithOptions(options).
 		Complete(r)
-	if err != nil {
-		return fmt.Errorf("set up the controller for plan checks: %w", err)
-	}
-	return nil
 }
 
 // asks selects plans with a new request for a check, from a user or a Git server, or with another last run.
@@ -106,7 +101,7 @@ var asks = predicate.Funcs{
 // ends selects runs that finished or were deleted before. A finished run that leaves the cache does
 // not count.
 var ends = predicate.Funcs{
-	CreateFunc: func(event.CreateEvent) bool { return false },
+	CreateFunc: ctrlopts.NotOnCreate,
 	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
 	UpdateFunc: ctrlopts.Updates(func(was, is *v1beta1.RecoveryRun) bool {
 		return !was.Finished() && is.Finished()

@@ -6,7 +6,6 @@ import (
 	"sync"
 	"time"
 
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -99,9 +98,7 @@ func (n *news) found(ctx context.Context, plan *v1beta1.RecoveryPlan, commit str
 		return
 	}
 	all := &v1beta1.RecoveryPlanList{}
-	if err := n.plans.List(ctx, all, client.InNamespace(plan.Namespace), client.UnsafeDisableDeepCopy); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "cannot list the plans; they see the new commit at their next check")
-	}
+	ctrlopts.ListCached(ctx, n.plans, all, client.InNamespace(plan.Namespace))
 	for i := range all.Items {
 		other := &all.Items[i]
 		last := other.Status.Check

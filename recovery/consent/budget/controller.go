@@ -8,11 +8,10 @@ import (
 	apiequality "k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
@@ -21,14 +20,10 @@ const budgetEvery = time.Minute
 
 // SetupWithManager adds the controller for the status of budgets to a manager.
 func (r *Budgets) SetupWithManager(mgr ctrl.Manager) error {
-	err := ctrl.NewControllerManagedBy(mgr).
+	return ctrl.NewControllerManagedBy(mgr).
 		Named("teardownbudget").
-		For(&v1beta1.TeardownBudget{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		For(&v1beta1.TeardownBudget{}, ctrlopts.Edited).
 		Complete(r)
-	if err != nil {
-		return fmt.Errorf("set up the controller for budgets: %w", err)
-	}
-	return nil
 }
 
 // Reconcile updates the status of one budget.

@@ -16,7 +16,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -158,7 +157,7 @@ func (i Issuer) drillCopy(ctx context.Context, plan *v1beta1.RecoveryPlan, name 
 // other, the tokens expire.
 func (i Issuer) SetupWithManager(mgr ctrl.Manager) error {
 	changed := predicate.Funcs{
-		CreateFunc: func(event.CreateEvent) bool { return false },
+		CreateFunc: ctrlopts.NotOnCreate,
 		UpdateFunc: ctrlopts.Updates(func(was, is *v1beta1.RecoveryPlan) bool {
 			return len(was.Spec.Access) > 0 && !equality.Semantic.DeepEqual(was.Spec.Access, is.Spec.Access)
 		}),

@@ -53,14 +53,9 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
-	writer := mgr.GetClient()
-	if o.Access != nil {
-		var err error
-		cached := &client.CacheOptions{Reader: mgr.GetCache()}
-		writer, err = client.New(o.Access, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(), Cache: cached})
-		if err != nil {
-			return fmt.Errorf("set up the controller for failover policies: connect to the management cluster: %w", err)
-		}
+	writer, err := ctrlopts.Cached(mgr, o.Access)
+	if err != nil {
+		return err
 	}
 	called := &ctrlopts.Trigger{}
 	life, end := context.WithCancel(context.Background())
@@ -79,37 +74,34 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		return fmt.Errorf("set up the shutdown of probes: %w", err)
 	}
 
-	cached := mgr.GetCache()
-	err := ctrl.NewControllerManagedBy(mgr).
+	w := wakes{cached: mgr.GetCache(), system: o.System}
+	return ctrl.NewControllerManagedBy(mgr).
 		Named("failoverpolicy").
-		For(&v1beta1.FailoverPolicy{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		For(&v1beta1.FailoverPolicy{}, ctrlopts.Edited).
 		Watches(&v1beta1.RecoveryPlan{},
-			handler.EnqueueRequestsFromMapFunc(watching(cached, func(o client.Object) []string { return []string{o.GetName()} })),
+			handler.EnqueueRequestsFromMapFunc(w.watching),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, judged))).
-		Watches(&v1beta1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(watching(cached, plansOfRun)), builder.WithPredicates(moved)).
-		Watches(&v1beta1.Hold{}, handler.EnqueueRequestsFromMapFunc(heldWith(cached, r.System))).
-		Watches(&v1beta1.FailoverPolicy{}, handler.EnqueueRequestsFromMapFunc(sibling(cached)),
-			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(madeBy(cached))).
+		Watches(&v1beta1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(w.watching), builder.WithPredicates(moved)).
+		Watches(&v1beta1.Hold{}, handler.EnqueueRequestsFromMapFunc(w.heldWith)).
+		Watches(&v1beta1.FailoverPolicy{}, handler.EnqueueRequestsFromMapFunc(w.sibling), ctrlopts.Edited).
+		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(w.madeBy)).
 		WatchesRawSource(called).
 		WithOptions(ctrlopts.New(concurrent, firstBackoff, lastBackoff)).
 		Complete(r)
-	if err != nil {
-		return fmt.Errorf("set up the controller for failover policies: %w", err)
-	}
-	return nil
 }
 
-// plansOfRun returns the plans whose clusters a run works on. See inTheWay.
-func plansOfRun(o client.Object) []string {
-	run, ok := o.(*v1beta1.RecoveryRun)
-	switch {
-	case !ok:
-		return nil
-	case run.Spec.Failover != nil:
-		return []string{run.Spec.PlanRef.Name, run.Spec.Failover.To.Name, recovery.OutgoingSide(run).Plan}
+// plansOf returns the names of the plans that a run, a hold for one plan, or a plan is about. For runs, see inTheWay.
+func plansOf(o client.Object) []string {
+	switch o := o.(type) {
+	case *v1beta1.Hold:
+		return []string{o.Spec.PlanRef.Name}
+	case *v1beta1.RecoveryRun:
+		if o.Spec.Failover != nil {
+			return []string{o.Spec.PlanRef.Name, o.Spec.Failover.To.Name, recovery.OutgoingSide(o).Plan}
+		}
+		return []string{o.Spec.PlanRef.Name}
 	}
-	return []string{run.Spec.PlanRef.Name}
+	return []string{o.GetName()}
 }
 
 // moved ignores the progress of runs, but passes their start, recovery, end and changed specs.
@@ -119,78 +111,74 @@ var moved = predicate.Funcs{UpdateFunc: ctrlopts.Updates(func(before, after *v1b
 		(recovery.RecoveredAt(before) == nil) != (recovery.RecoveredAt(after) == nil)
 })}
 
+// wakes finds the policies that an event concerns. Its methods that take an object are of the type handler.MapFunc.
+type wakes struct {
+	cached client.Reader
+	// system is the namespace whose holds are for all plans.
+	system string
+}
+
 // watching maps an object that belongs to a plan to the policies that use this plan.
-func watching(cached client.Reader, plans func(client.Object) []string) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		names := plans(o)
-		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1beta1.FailoverPolicy) bool {
-			if watched := activePlan(ctx, cached, p); watched != nil && slices.Contains(names, watched.Name) {
-				return true
-			}
-			return slices.Contains(names, p.Spec.PlanRef.Name) || p.Spec.StandbyRef != nil && slices.Contains(names, p.Spec.StandbyRef.Name)
-		})
-	}
+func (w wakes) watching(ctx context.Context, o client.Object) []reconcile.Request {
+	names := plansOf(o)
+	return w.policiesWhere(ctx, o.GetNamespace(), func(p *v1beta1.FailoverPolicy) bool {
+		if watched := w.activePlan(ctx, p); watched != nil && slices.Contains(names, watched.Name) {
+			return true
+		}
+		return slices.Contains(names, p.Spec.PlanRef.Name) || p.Spec.StandbyRef != nil && slices.Contains(names, p.Spec.StandbyRef.Name)
+	})
 }
 
 // sibling maps a policy to the other policies of its namespace, because it may now watch another
 // plan.
-func sibling(cached client.Reader) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1beta1.FailoverPolicy) bool {
-			return p.Name != o.GetName()
-		})
-	}
+func (w wakes) sibling(ctx context.Context, o client.Object) []reconcile.Request {
+	return w.policiesWhere(ctx, o.GetNamespace(), func(p *v1beta1.FailoverPolicy) bool {
+		return p.Name != o.GetName()
+	})
 }
 
 // heldWith maps a hold to the policies that use its plan. Without a plan, these are the policies of
 // its namespace, or all if it is in the controller's.
-func heldWith(cached client.Reader, system string) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		hold, ok := o.(*v1beta1.Hold)
-		if !ok {
-			return nil
-		}
-		if ref := hold.Spec.PlanRef; ref != nil {
-			return watching(cached, func(client.Object) []string { return []string{ref.Name} })(ctx, o)
-		}
-		in := hold.Namespace
-		if in == system {
-			in = ""
-		}
-		return policiesWhere(ctx, cached, in, func(*v1beta1.FailoverPolicy) bool { return true })
+func (w wakes) heldWith(ctx context.Context, o client.Object) []reconcile.Request {
+	hold, ok := o.(*v1beta1.Hold)
+	if !ok {
+		return nil
 	}
+	if hold.Spec.PlanRef != nil {
+		return w.watching(ctx, o)
+	}
+	in := hold.Namespace
+	if in == w.system {
+		in = ""
+	}
+	return w.policiesWhere(ctx, in, func(*v1beta1.FailoverPolicy) bool { return true })
 }
 
 // madeBy maps a Cluster to the policies that watch it.
-func madeBy(cached client.Reader) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1beta1.FailoverPolicy) bool {
-			plan := activePlan(ctx, cached, p)
-			return plan != nil && plan.Spec.Cluster.Name == o.GetName()
-		})
-	}
+func (w wakes) madeBy(ctx context.Context, o client.Object) []reconcile.Request {
+	return w.policiesWhere(ctx, o.GetNamespace(), func(p *v1beta1.FailoverPolicy) bool {
+		plan := w.activePlan(ctx, p)
+		return plan != nil && plan.Spec.Cluster.Name == o.GetName()
+	})
 }
 
 // activePlan returns the plan of a policy, or the standby that is active for it; nil if the plan does not exist.
-func activePlan(ctx context.Context, cached client.Reader, policy *v1beta1.FailoverPolicy) *v1beta1.RecoveryPlan {
+func (w wakes) activePlan(ctx context.Context, policy *v1beta1.FailoverPolicy) *v1beta1.RecoveryPlan {
 	plan, key := &v1beta1.RecoveryPlan{}, client.ObjectKey{Namespace: policy.Namespace, Name: policy.Spec.PlanRef.Name}
-	if err := cached.Get(ctx, key, plan, client.UnsafeDisableDeepCopy); err != nil {
+	if err := w.cached.Get(ctx, key, plan, client.UnsafeDisableDeepCopy); err != nil {
 		return nil
 	}
-	standby, err := activeStandby(ctx, cached, plan)
+	standby, err := activeStandby(ctx, w.cached, plan)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot map an event to policies") // a handler cannot return it
 	}
 	return cmp.Or(standby, plan)
 }
 
-func policiesWhere(
-	ctx context.Context, cached client.Reader, namespace string, matches func(*v1beta1.FailoverPolicy) bool,
+func (w wakes) policiesWhere(
+	ctx context.Context, namespace string, matches func(*v1beta1.FailoverPolicy) bool,
 ) []reconcile.Request {
 	policies := &v1beta1.FailoverPolicyList{}
-	if err := cached.List(ctx, policies, client.InNamespace(namespace)); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "list policies from the cache")
-		return nil
-	}
+	ctrlopts.ListCached(ctx, w.cached, policies, client.InNamespace(namespace))
 	return ctrlopts.Requests(policies.Items, matches)
 }
