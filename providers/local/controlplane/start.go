@@ -226,21 +226,27 @@ func (p *Plane) startAll(ctx context.Context, start func(string) error) error {
 	return start(controllerManager)
 }
 
+// socketInterval is short, because looking for a file costs nearly nothing.
+const socketInterval = 5 * time.Millisecond
+
 // startEtcd starts etcd and returns when it accepts connections. An API server that cannot connect
 // to etcd tries again only after a second.
 func (p *Plane) startEtcd(ctx context.Context, start func(string) error) error {
 	if _, err := process.Find(p.options.Dir, etcd); err == nil {
 		return start(etcd)
 	}
-	watch, err := watchFile(p.options.Dir, etcdSocket)
-	if err != nil {
-		return err
+	socket := filepath.Join(p.options.Dir, etcdSocket)
+	if err := os.Remove(socket); err != nil && !errors.Is(err, os.ErrNotExist) {
+		return fmt.Errorf("remove the socket of an earlier process: %w", err)
 	}
-	defer watch.close()
 	if err := start(etcd); err != nil {
 		return err
 	}
-	if err := watch.created(ctx); err != nil {
+	listens := func(context.Context) (bool, error) {
+		_, err := os.Lstat(socket)
+		return err == nil, nil
+	}
+	if err := wait.PollUntilContextCancel(ctx, socketInterval, true, listens); err != nil {
 		return fmt.Errorf("wait for etcd to listen: %w", err)
 	}
 	return nil
