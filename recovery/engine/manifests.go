@@ -62,9 +62,6 @@ func New(o Options) Engine {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
-	if o.Log.GetSink() == nil {
-		o.Log = logr.Discard()
-	}
 	return &engine{
 		Options:  o,
 		shared:   newSharing(),

@@ -90,16 +90,10 @@ func verificationOf(r *verify.Report) *report.Verification {
 func findingsOf(list []verify.Finding) []report.Finding {
 	var out []report.Finding
 	for _, f := range list {
-		finding := report.Finding{ID: f.ID.String(), Detail: f.Detail, Progressing: f.Progressing, Unpulled: f.Unpulled, Rule: f.Rule}
-		if f.Origin != (manifests.Origin{}) {
-			finding.Origin = f.Origin.String()
-		}
-		for _, c := range f.Changes {
-			finding.Changes = append(finding.Changes, report.Change{
-				Path: c.Path, Rendered: c.Rendered, Live: c.Live, Manager: c.Manager, Time: known(c.Time),
-			})
-		}
-		out = append(out, finding)
+		out = append(out, report.Finding{
+			ID: f.ID.String(), Origin: f.Origin.String(), Detail: f.Detail, Progressing: f.Progressing,
+			Unpulled: f.Unpulled, Rule: f.Rule, Changes: f.Changes,
+		})
 	}
 	return out
 }

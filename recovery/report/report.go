@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/loss"
+	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
 
@@ -263,17 +264,6 @@ type Finding struct {
 	Changes []Change `json:"changes,omitempty"`
 }
 
-// Change is one field that differs. Rendered and Live contain JSON, which is shortened if it is
-// long. They are absent when the field does not exist, and for Secrets.
-type Change struct {
-	Path     string `json:"path"`
-	Rendered string `json:"rendered,omitempty"`
-	Live     string `json:"live,omitempty"`
-	// Manager is the field manager that last set the field, and Time when it did, if known.
-	Manager string     `json:"manager,omitempty"`
-	Time    *time.Time `json:"time,omitempty"`
-}
-
 // Group counts live objects that exist for the same reason.
 type Group struct {
 	Class   string `json:"class"`
@@ -288,3 +278,6 @@ type Hold struct {
 	Reason string       `json:"reason,omitempty"`
 	Until  *metav1.Time `json:"until,omitempty"`
 }
+
+// Change is one field that differs. Its values are absent when the field does not exist, and for Secrets.
+type Change = verify.Change
