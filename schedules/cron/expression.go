@@ -1,7 +1,6 @@
 package cron
 
 import (
-	"math/bits"
 	"time"
 )
 
@@ -54,14 +53,14 @@ func (e Expression) Next(zone *time.Location, after time.Time) (Tick, bool) {
 	}
 	// Round up: a nominal time begins with its minute.
 	from := nominalAt(reached(after, zone) + 59)
-	nominal, ok := e.from(from)
+	nominal, ok := e.search(from, forward)
 	if !ok {
 		return Tick{}, false
 	}
 	p := passage(nominal.wall(), zone)
 	if p.shift == ShiftGap {
 		// The clock change may skip several nominal times. They run once, as the latest.
-		if last, ok := e.until(nominalAt(p.shown)); ok && last.Compare(nominal) > 0 {
+		if last, ok := e.search(nominalAt(p.shown), backward); ok && last.Compare(nominal) > 0 {
 			nominal = last
 			p = passage(nominal.wall(), zone)
 		}
@@ -78,7 +77,7 @@ func (e Expression) Last(zone *time.Location, after, until time.Time) (Tick, boo
 	if !until.Before(latest) {
 		until = latest
 	}
-	nominal, ok := e.until(nominalAt(reached(until, zone) - 1))
+	nominal, ok := e.search(nominalAt(reached(until, zone)-1), backward)
 	if !ok {
 		return Tick{}, false
 	}
@@ -100,121 +99,76 @@ func Both(one, other Expression, zone *time.Location, from time.Time) (Nominal, 
 	if one.list != nil {
 		return one.pick(false, func(e Expression) (Nominal, bool) { return Both(e, other, zone, from) })
 	}
-	clock, ok := Expression{minutes: one.minutes & other.minutes, hours: one.hours & other.hours}.clockFrom(0, 0)
+	minute, ok := Expression{minutes: one.minutes & other.minutes, hours: one.hours & other.hours}.minuteFrom(0, forward)
 	if !ok {
 		return Nominal{}, false
 	}
-	year, month, day := from.In(orUTC(zone)).Date()
-	for range cycle * 12 {
-		if days := one.daysOf(year, month) & other.daysOf(year, month) &^ (1<<day - 1); days != 0 {
-			return clock.on(year, month, bits.TrailingZeros64(days)), true
-		}
-		day = 1
-		if month++; month > time.December {
-			year, month = year+1, time.January
+	year, month, first := from.In(orUTC(zone)).Date()
+	for i := range cycle * 366 {
+		if day := time.Date(year, month, first+i, 0, 0, 0, 0, time.UTC); one.matchesDay(day) && other.matchesDay(day) {
+			return on(day, minute), true
 		}
 	}
 	return Nominal{}, false
 }
 
-// from returns the earliest matching nominal time that is not before n. Each month is checked at
-// most once, and each possible date exists within eight years.
-func (e Expression) from(n Nominal) (Nominal, bool) {
+// direction is the way of a search, in days or minutes.
+type direction int
+
+const (
+	forward  direction = 1
+	backward direction = -1
+)
+
+const minutesPerDay = 24 * 60
+
+// search returns the matching nominal time that is nearest to n in a direction, or n itself if it matches.
+func (e Expression) search(n Nominal, d direction) (Nominal, bool) {
 	if e.list != nil {
-		return e.pick(false, func(one Expression) (Nominal, bool) { return one.from(n) })
+		return e.pick(d == backward, func(one Expression) (Nominal, bool) { return one.search(n, d) })
 	}
-	year, month, begun := n.Year, n.Month, true
-	for year <= lastYear {
-		days := e.daysOf(year, month)
-		if begun {
-			if days&(1<<n.Day) != 0 {
-				if at, ok := e.clockFrom(n.Hour, n.Minute); ok {
-					return at.on(year, month, n.Day), true
-				}
+	day := time.Date(n.Year, n.Month, n.Day, 0, 0, 0, 0, time.UTC)
+	minute := n.Hour*60 + n.Minute
+	for d == forward && day.Before(latest) || d == backward && !day.Before(earliest) {
+		if e.matchesDay(day) {
+			if found, ok := e.minuteFrom(minute, d); ok {
+				return on(day, found), true
 			}
-			days &^= 1<<(n.Day+1) - 1
-			begun = false
 		}
-		if days != 0 {
-			at, ok := e.clockFrom(0, 0)
-			return at.on(year, month, bits.TrailingZeros64(days)), ok
-		}
-		if month++; month > time.December {
-			year, month = year+1, time.January
+		day, minute = day.AddDate(0, 0, int(d)), 0
+		if d == backward {
+			minute = minutesPerDay - 1
 		}
 	}
 	return Nominal{}, false
 }
 
-// until returns the latest matching nominal time that is not after n.
-func (e Expression) until(n Nominal) (Nominal, bool) {
-	if e.list != nil {
-		return e.pick(true, func(one Expression) (Nominal, bool) { return one.until(n) })
-	}
-	year, month, begun := n.Year, n.Month, true
-	for year >= firstYear {
-		days := e.daysOf(year, month)
-		if begun {
-			if days&(1<<n.Day) != 0 {
-				if at, ok := e.clockUntil(n.Hour, n.Minute); ok {
-					return at.on(year, month, n.Day), true
-				}
-			}
-			days &= 1<<n.Day - 1
-			begun = false
-		}
-		if days != 0 {
-			at, ok := e.clockUntil(23, 59)
-			return at.on(year, month, bits.Len64(days)-1), ok
-		}
-		if month--; month < time.January {
-			year, month = year-1, time.December
-		}
-	}
-	return Nominal{}, false
+func on(day time.Time, minute int) Nominal {
+	return NominalOf(day.Add(time.Duration(minute) * time.Minute))
 }
 
-type clock struct{ hour, minute int }
-
-func (c clock) on(year int, month time.Month, day int) Nominal {
-	return Nominal{Year: year, Month: month, Day: day, Hour: c.hour, Minute: c.minute}
-}
-
-func (e Expression) clockFrom(hour, minute int) (clock, bool) {
-	if e.hours&(1<<hour) != 0 {
-		if rest := e.minutes >> minute << minute; rest != 0 {
-			return clock{hour, bits.TrailingZeros64(rest)}, true
+// minuteFrom returns the nearest matching minute of a day.
+func (e Expression) minuteFrom(minute int, d direction) (int, bool) {
+	for ; 0 <= minute && minute < minutesPerDay; minute += int(d) {
+		if has(e.hours, minute/60) && has(e.minutes, minute%60) {
+			return minute, true
 		}
 	}
-	rest := e.hours &^ (1<<(hour+1) - 1)
-	return clock{bits.TrailingZeros64(rest), bits.TrailingZeros64(e.minutes)}, rest != 0 && e.minutes != 0
+	return 0, false
 }
 
-func (e Expression) clockUntil(hour, minute int) (clock, bool) {
-	if e.hours&(1<<hour) != 0 {
-		if rest := e.minutes & (1<<(minute+1) - 1); rest != 0 {
-			return clock{hour, bits.Len64(rest) - 1}, true
-		}
+func (e Expression) matchesDay(day time.Time) bool {
+	if !has(e.months, int(day.Month())) {
+		return false
 	}
-	rest := e.hours & (1<<hour - 1)
-	return clock{bits.Len64(rest) - 1, bits.Len64(e.minutes) - 1}, rest != 0 && e.minutes != 0
-}
-
-// daysOf returns the matching days of a month as bits.
-func (e Expression) daysOf(year int, month time.Month) uint64 {
-	if e.months&(1<<month) == 0 {
-		return 0
-	}
-	all := uint64(1)<<(daysIn(year, month)+1) - 2
-	// In week, bit n is set when the weekday of day n matches, for n from 1 to 7.
-	first := int(time.Date(year, month, 1, 0, 0, 0, 0, time.UTC).Weekday())
-	week := (e.weekdays<<7 | e.weekdays) >> first & 0x7f << 1
-	week |= week<<7 | week<<14 | week<<21 | week<<28
+	ofMonth, ofWeek := has(e.days, day.Day()), has(e.weekdays, int(day.Weekday()))
 	if e.either {
-		return (e.days | week) & all
+		return ofMonth || ofWeek
 	}
-	return e.days & week & all
+	return ofMonth && ofWeek
 }
+
+func has(bits uint64, n int) bool { return bits&(1<<n) != 0 }
 
 func daysIn(year int, month time.Month) int {
 	return time.Date(year, month+1, 0, 0, 0, 0, 0, time.UTC).Day()
