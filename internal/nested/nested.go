@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
@@ -151,4 +152,32 @@ func ConvertIntegers[From, To int | int64](v any) any {
 		}
 		return leaf
 	})
+}
+
+// Condition is a status condition in the standard format of Kubernetes. It is empty if an object does not have it.
+type Condition struct {
+	Status, Reason, Message string
+}
+
+// ConditionIn returns the condition of a type in a status, or in a part of it that has its own conditions.
+func ConditionIn(status map[string]any, kind string) Condition {
+	for _, c := range Maps(status, "conditions") {
+		if c["type"] == kind {
+			return Condition{Status: String(c, "status"), Reason: String(c, "reason"), Message: String(c, "message")}
+		}
+	}
+	return Condition{}
+}
+
+// Why returns the reason and the message.
+//
+// Foreign text: some controllers repeat the reason in the message of a condition.
+func (c Condition) Why() string {
+	switch {
+	case c.Message == "":
+		return c.Reason
+	case c.Reason == "" || strings.Contains(c.Message, c.Reason):
+		return c.Message
+	}
+	return c.Reason + ": " + c.Message
 }

@@ -125,15 +125,15 @@ func (l live) ofMissing(s subject, cutOff bool) opinion {
 		return opinion{stance: blocked, message: "Flux has not created it"}
 	}
 	problem := condition(l[s.generator], "ErrorOccurred")
-	if problem["status"] != "True" {
+	if problem.Status != "True" {
 		return opinion{message: toolOf(s.id) + " has not created it"}
 	}
-	return ofArgoError(s.generator.String() + ": " + nested.String(problem, "message"))
+	return ofArgoError(s.generator.String() + ": " + problem.Message)
 }
 
 func ofSource(u *unstructured.Unstructured, cutOff bool) opinion {
-	if fetch := condition(u, "FetchFailed"); fetch["status"] == "True" {
-		return opinion{stance: unreachable, message: "Flux cannot fetch it: " + nested.String(fetch, "message")}
+	if fetch := condition(u, "FetchFailed"); fetch.Status == "True" {
+		return opinion{stance: unreachable, message: "Flux cannot fetch it: " + fetch.Message}
 	}
 	// A HelmRepository of type oci has no status.
 	if u.GetKind() == "HelmRepository" && nested.String(u.Object, "spec", "type") == "oci" {
@@ -151,7 +151,7 @@ var waitingReasons = []string{"ArtifactFailed", "SourceNotReady", "DependencyNot
 
 func (l live) ofFluxDefinition(s subject, u *unstructured.Unstructured, cutOff bool) opinion {
 	o := ofReadiness(u)
-	reason := nested.String(condition(u, "Ready"), "reason")
+	reason := condition(u, "Ready").Reason
 	switch {
 	case o.stance == agreed:
 		return atRevision(s, nested.String(u.Object, "status", "lastAppliedRevision"))
@@ -169,16 +169,16 @@ func (l live) ofFluxDefinition(s subject, u *unstructured.Unstructured, cutOff b
 func ofReadiness(u *unstructured.Unstructured) opinion {
 	ready := condition(u, "Ready")
 	switch a := health.Assess(u, health.Environment{}); {
-	case ready == nil:
+	case ready.Status == "":
 		return opinion{message: "Flux has not reported on it; check that its controllers run"}
-	case a.Status == health.Healthy && ready["status"] == "True":
+	case a.Status == health.Healthy && ready.Status == "True":
 		return opinion{stance: agreed}
-	case a.Status == health.Failed && condition(u, "Stalled")["status"] == "True": // not so for an earlier generation
-		return opinion{stance: failed, message: "Flux has given up: " + nested.String(ready, "message")}
-	case ready["status"] == "True":
+	case a.Status == health.Failed && condition(u, "Stalled").Status == "True": // not so for an earlier generation
+		return opinion{stance: failed, message: "Flux has given up: " + ready.Message}
+	case ready.Status == "True":
 		return opinion{message: "Flux has not finished: " + a.Message}
 	}
-	return opinion{message: "Flux reports it as not ready: " + nested.String(ready, "message")}
+	return opinion{message: "Flux reports it as not ready: " + ready.Message}
 }
 
 func (l live) dependenciesAreReady(u *unstructured.Unstructured) bool {
@@ -262,17 +262,12 @@ func atRevision(s subject, revisions ...string) opinion {
 	}
 }
 
-// condition returns nil if the object or its condition does not exist.
-func condition(u *unstructured.Unstructured, name string) map[string]any {
+// condition is empty if the object or its condition does not exist.
+func condition(u *unstructured.Unstructured, name string) nested.Condition {
 	if u == nil {
-		return nil
+		return nested.Condition{}
 	}
-	for _, c := range nested.Maps(u.Object, "status", "conditions") {
-		if c["type"] == name {
-			return c
-		}
-	}
-	return nil
+	return nested.ConditionIn(nested.Map(u.Object, "status"), name)
 }
 
 func toolOf(id manifests.ID) string {

@@ -77,7 +77,7 @@ func assertHandedOver(t *testing.T, namespace string) {
 	if want := digestOf(observationOf(recordIn(t, namespace), false)); len(history) != 1 || history[0]["digest"] != want.String() {
 		t.Errorf("the history is %v, want the digest %s", history, want)
 	}
-	if condition(u, "Ready") != nil {
+	if condition(u, "Ready").Status != "" {
 		t.Error("Refloat has said Ready in place of the controller")
 	}
 }

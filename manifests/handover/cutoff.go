@@ -30,7 +30,7 @@ func (l live) cutOff() map[manifests.ID]bool {
 // isNotFetched includes a source that the repository suspends, because it gets no artifact on a new cluster.
 func isNotFetched(source *unstructured.Unstructured) bool {
 	neverFetched := nested.Bool(source.Object, "spec", "suspend") && nested.Map(source.Object, "status", "artifact") == nil
-	return neverFetched || condition(source, "FetchFailed")["status"] == "True"
+	return neverFetched || condition(source, "FetchFailed").Status == "True"
 }
 
 // waiting returns for each object of Flux those that cannot be ready without it.

@@ -69,7 +69,7 @@ func expression(text string) (cel.Program, error) {
 // is true, the object is in progress.
 func byCEL(u *unstructured.Unstructured, env Environment, c *manifests.HealthCheck) (Assessment, error) {
 	gk := u.GroupVersionKind().GroupKind()
-	why := checkMessage(gk, conditionOf(u, "Ready").why())
+	why := checkMessage(gk, conditionOf(u, "Ready").Why())
 	for _, question := range []struct {
 		text string
 		yes  func() Assessment

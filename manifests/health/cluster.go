@@ -89,7 +89,7 @@ func hasAddress(u *unstructured.Unstructured) bool {
 func autoscaler(u *unstructured.Unstructured, _ Environment) Assessment {
 	for _, kind := range []string{"AbleToScale", "ScalingActive"} {
 		if c := conditionOf(u, kind); c.Status == "False" {
-			return healthy("it does not scale yet: %s", c.why())
+			return healthy("it does not scale yet: %s", c.Why())
 		}
 	}
 	return healthy("")
@@ -99,9 +99,9 @@ func definition(u *unstructured.Unstructured, _ Environment) Assessment {
 	names, established := conditionOf(u, "NamesAccepted"), conditionOf(u, "Established")
 	switch {
 	case names.Status == "False":
-		return failed("its names are not accepted: %s", names.why())
+		return failed("its names are not accepted: %s", names.Why())
 	case established.Status == "False" && established.Reason != "Installing":
-		return failed("it is not established: %s", established.why())
+		return failed("it is not established: %s", established.Why())
 	case names.Status != "True" || established.Status != "True":
 		return progressing("the API server is still installing it")
 	}
@@ -118,7 +118,7 @@ func apiService(u *unstructured.Unstructured, env Environment) Assessment {
 		return notProvable("the aggregated API is answered by Service %s/%s, which does not run on a simulated cluster",
 			text(backend["namespace"]), text(backend["name"]))
 	case available.Status == "False":
-		return progressing("it is not available: %s", available.why())
+		return progressing("it is not available: %s", available.Why())
 	}
 	return progressing("the API server has not checked it yet")
 }

@@ -52,7 +52,7 @@ func byProduct(u *unstructured.Unstructured, h *kinds.Health) Assessment {
 		case "":
 			return progressing("its operator has not reported %s yet", name)
 		default:
-			return progressing("it is not %s%s", name, because(c.why()))
+			return progressing("it is not %s%s", name, because(c.Why()))
 		}
 	}
 	if phase := nested.String(u.Object, "status", "phase"); h.Phase != "" && phase != h.Phase {
@@ -69,8 +69,8 @@ func route(u *unstructured.Unstructured) Assessment {
 	}
 	for _, p := range parents {
 		name := nested.String(p, "parentRef", "name")
-		if c := conditionIn(p, "Accepted"); c.Status != "True" {
-			return progressing("Gateway %s does not accept it%s", name, because(c.why()))
+		if c := nested.ConditionIn(p, "Accepted"); c.Status != "True" {
+			return progressing("Gateway %s does not accept it%s", name, because(c.Why()))
 		}
 	}
 	return healthy("")

@@ -87,7 +87,7 @@ func reported(u *unstructured.Unstructured, env Environment) Assessment {
 	case hasRule:
 		return rule(u)
 	case synced.Status == "False" && synced.Reason != "ReconcilePaused": // Ready then tells what was true before
-		return progressing("it is not Synced%s", because(synced.why()))
+		return progressing("it is not Synced%s", because(synced.Why()))
 	case conditionOf(u, "Ready").Status == "True":
 		return healthy("")
 	}

@@ -22,7 +22,7 @@ func subscription(u *unstructured.Unstructured, env Environment) Assessment {
 		return notProvable("OLM does not run on a simulated cluster")
 	}
 	if c := conditionOf(u, "InstallPlanFailed"); c.Status == "True" {
-		return failed("its InstallPlan failed%s", because(c.why()))
+		return failed("its InstallPlan failed%s", because(c.Why()))
 	}
 	if c := conditionOf(u, "InstallPlanPending"); c.Status == "True" && c.Reason == "RequiresApproval" {
 		name := nested.String(u.Object, "status", "installPlanRef", "name")
@@ -34,7 +34,7 @@ func subscription(u *unstructured.Unstructured, env Environment) Assessment {
 	// These can end without a change, for example when a catalog has started.
 	for _, kind := range []string{"ResolutionFailed", "BundleUnpackFailed", "InstallPlanPending", "CatalogSourcesUnhealthy"} {
 		if c := conditionOf(u, kind); c.Status == "True" {
-			return progressing("OLM reports %s%s", kind, because(c.why()))
+			return progressing("OLM reports %s%s", kind, because(c.Why()))
 		}
 	}
 	return progressing("OLM has not installed the operator yet")
@@ -50,7 +50,7 @@ func serviceVersion(u *unstructured.Unstructured, env Environment) Assessment {
 
 func clusterExtension(u *unstructured.Unstructured) Assessment {
 	if conditionOf(u, "Installed").Status != "True" {
-		return progressing("OLM has not installed it yet%s", because(conditionOf(u, "Progressing").why()))
+		return progressing("OLM has not installed it yet%s", because(conditionOf(u, "Progressing").Why()))
 	}
 	return healthy("")
 }
@@ -59,11 +59,11 @@ func clusterExtension(u *unstructured.Unstructured) Assessment {
 func admitted(u *unstructured.Unstructured) Assessment {
 	a := progressing("no router has admitted it yet")
 	for _, router := range nested.Maps(u.Object, "status", "ingress") {
-		switch c := conditionIn(router, "Admitted"); c.Status {
+		switch c := nested.ConditionIn(router, "Admitted"); c.Status {
 		case "True":
 			return healthy("")
 		case "False":
-			a = progressing("router %s does not admit it%s", text(router["routerName"]), because(c.why()))
+			a = progressing("router %s does not admit it%s", text(router["routerName"]), because(c.Why()))
 		}
 	}
 	return a
@@ -75,11 +75,11 @@ func deploymentConfig(u *unstructured.Unstructured) Assessment {
 		want = 0
 	}
 	if have := min(intAt(u, 0, "status", "availableReplicas"), intAt(u, 0, "status", "updatedReplicas")); have < want {
-		return progressing("%d of %d replicas are updated and available%s", have, want, because(conditionOf(u, "Progressing").why()))
+		return progressing("%d of %d replicas are updated and available%s", have, want, because(conditionOf(u, "Progressing").Why()))
 	}
 	// During a rollout, the available pods can be the old ones.
 	if old := intAt(u, 0, "status", "replicas") - intAt(u, 0, "status", "updatedReplicas"); old > 0 {
-		return progressing("%d old replicas still run%s", old, because(conditionOf(u, "Progressing").why()))
+		return progressing("%d old replicas still run%s", old, because(conditionOf(u, "Progressing").Why()))
 	}
 	return healthy("")
 }
@@ -89,7 +89,7 @@ func machineConfigPool(u *unstructured.Unstructured) Assessment {
 	case degraded.Status == "True":
 		return progressing(
 			"the pool is degraded%s",
-			because(degraded.why(), conditionOf(u, "NodeDegraded").Message, conditionOf(u, "RenderDegraded").Message),
+			because(degraded.Why(), conditionOf(u, "NodeDegraded").Message, conditionOf(u, "RenderDegraded").Message),
 		)
 	case nested.Bool(u.Object, "spec", "paused"):
 		return healthy("paused")

@@ -39,33 +39,8 @@ func bounded(s string) string {
 	return words.Line(s, maxMessage)
 }
 
-// condition is a status condition in the standard Kubernetes format.
-type condition struct {
-	Status, Reason, Message string
-}
-
-// Foreign text: some controllers repeat the reason in the message of a condition.
-func (c condition) why() string {
-	switch {
-	case c.Message == "":
-		return c.Reason
-	case c.Reason == "" || strings.Contains(c.Message, c.Reason):
-		return c.Message
-	}
-	return c.Reason + ": " + c.Message
-}
-
-func conditionOf(u *unstructured.Unstructured, kind string) condition {
-	return conditionIn(nested.Map(u.Object, "status"), kind)
-}
-
-func conditionIn(status map[string]any, kind string) condition {
-	for _, c := range nested.Maps(status, "conditions") {
-		if c["type"] == kind {
-			return condition{Status: text(c["status"]), Reason: text(c["reason"]), Message: text(c["message"])}
-		}
-	}
-	return condition{}
+func conditionOf(u *unstructured.Unstructured, kind string) nested.Condition {
+	return nested.ConditionIn(nested.Map(u.Object, "status"), kind)
 }
 
 func text(v any) string {

@@ -14,7 +14,7 @@ func deployment(u *unstructured.Unstructured, _ Environment) Assessment {
 	// The controller continues after this deadline, because slow nodes and images can still
 	// become ready. The caller limits the wait.
 	if c := conditionOf(u, "Progressing"); c.Reason == "ProgressDeadlineExceeded" {
-		return progressing("%s", withCause(c.why(), u))
+		return progressing("%s", withCause(c.Why(), u))
 	}
 	if nested.Bool(u.Object, "spec", "paused") {
 		return healthy("paused, so nothing is rolled out")
@@ -29,7 +29,7 @@ func deployment(u *unstructured.Unstructured, _ Environment) Assessment {
 // withCause adds why pods cannot be created.
 func withCause(message string, u *unstructured.Unstructured) string {
 	if c := conditionOf(u, "ReplicaFailure"); c.Status == "True" {
-		return message + "; " + c.why()
+		return message + "; " + c.Why()
 	}
 	return message
 }
@@ -64,7 +64,7 @@ func job(u *unstructured.Unstructured, _ Environment) Assessment {
 	// FailureTarget is set before Failed while the pods terminate. It is final.
 	for _, kind := range []string{"Failed", "FailureTarget"} {
 		if c := conditionOf(u, kind); c.Status == "True" {
-			a := failed("the Job failed: %s", c.why())
+			a := failed("the Job failed: %s", c.Why())
 			a.Crashed = c.Reason == "BackoffLimitExceeded"
 			return a
 		}
@@ -107,7 +107,7 @@ func pod(u *unstructured.Unstructured, _ Environment) Assessment {
 		return progressing("%s", trouble.message)
 	}
 	if c := conditionOf(u, "PodScheduled"); c.Status == "False" {
-		return progressing("not scheduled%s", because(c.why()))
+		return progressing("not scheduled%s", because(c.Why()))
 	}
 	if phase == "" {
 		phase = "new"

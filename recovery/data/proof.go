@@ -101,11 +101,9 @@ func (v *view) startProof(job *unstructured.Unstructured, proof string) (waiting
 // factsOf returns the facts of a Job, or what it waits for.
 func (v *view) factsOf(job *unstructured.Unstructured, proof string) (facts map[string]string, waiting string, err error) {
 	for _, u := range v.list(named(job)) {
-		for _, condition := range nested.Maps(u.Object, "status", "conditions") {
-			if condition["type"] == "Failed" && condition["status"] == "True" {
-				return nil, "", failf("the Job of proof %s failed (%s); try it: kubectl create job test --from cronjob/%s -n %s",
-					proof, condition["reason"], strings.TrimPrefix(proof, job.GetNamespace()+"/"), job.GetNamespace())
-			}
+		if failed := nested.ConditionIn(nested.Map(u.Object, "status"), "Failed"); failed.Status == "True" {
+			return nil, "", failf("the Job of proof %s failed (%s); try it: kubectl create job test --from cronjob/%s -n %s",
+				proof, failed.Reason, strings.TrimPrefix(proof, job.GetNamespace()+"/"), job.GetNamespace())
 		}
 	}
 	for _, pod := range v.list(podsOf(job)) {

@@ -255,12 +255,7 @@ func (s *session) joined(ctx context.Context, cluster *unstructured.Unstructured
 }
 
 func isTrue(cluster *unstructured.Unstructured, condition string) bool {
-	for _, c := range nested.Maps(cluster.Object, "status", "conditions") {
-		if c["type"] == condition {
-			return c["status"] == "True"
-		}
-	}
-	return false
+	return nested.ConditionIn(nested.Map(cluster.Object, "status"), condition).Status == "True"
 }
 
 // compliance returns the result for a cluster that has joined, with the state of its policies.
