@@ -16,6 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
@@ -152,8 +153,8 @@ func assess(u *unstructured.Unstructured, env Environment) Assessment {
 	if builtin.Lookup(gk) == nil {
 		return custom(u, env)
 	}
-	if rule, ok := ruleOf(gk); ok {
-		return rule(u)
+	if h := kinds.Of(gk).Health; h != nil {
+		return byProduct(u, h)
 	}
 	return fromKstatus(u)
 }

@@ -75,8 +75,8 @@ func custom(u *unstructured.Unstructured, env Environment) Assessment {
 // reported assesses the status of a custom object. Without a rule, only the condition Ready shows health.
 func reported(u *unstructured.Unstructured, env Environment) Assessment {
 	gk := u.GroupVersionKind().GroupKind()
-	rule, hasRule := ruleOf(gk)
-	if script := kinds.HealthScript(gk); !hasRule && script != nil {
+	h := kinds.Of(gk).Health
+	if script := kinds.HealthScript(gk); h == nil && script != nil {
 		return checked(u, env, script)
 	}
 	// kstatus fails for an unknown format: Argo Rollouts writes observedGeneration as a string.
@@ -84,8 +84,8 @@ func reported(u *unstructured.Unstructured, env Environment) Assessment {
 		return translate(r)
 	}
 	switch synced := conditionOf(u, "Synced"); {
-	case hasRule:
-		return rule(u)
+	case h != nil:
+		return byProduct(u, h)
 	case synced.Status == "False" && synced.Reason != "ReconcilePaused": // Ready then tells what was true before
 		return progressing("it is not Synced%s", because(synced.Why()))
 	case conditionOf(u, "Ready").Status == "True":

@@ -3,10 +3,14 @@ package kinds
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"sync"
 
 	"github.com/google/cel-go/cel"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/google/cel-go/common/types"
+	"github.com/google/cel-go/common/types/ref"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
@@ -18,18 +22,27 @@ const maxCost = 1_000_000
 
 // Condition is a CEL expression. Its variables are metadata, spec, status, labels, annotations, group and
 // version of an object, namespaceAnnotations, and the item of Related.Each. A map that the object lacks
-// is empty.
+// is empty. condition(status, 'Ready') has the status, the message and why, which includes the reason; they are
+// empty if there is no such condition.
 type Condition struct {
 	program func() (cel.Program, error)
 }
 
 var environment = sync.OnceValues(func() (*cel.Env, error) {
 	fields, texts := cel.MapType(cel.StringType, cel.DynType), cel.MapType(cel.StringType, cel.StringType)
-	return cel.NewEnv(cel.OptionalTypes(), cel.CrossTypeNumericComparisons(true),
+	return cel.NewEnv(cel.OptionalTypes(), cel.CrossTypeNumericComparisons(true), statusCondition,
 		cel.Variable("metadata", fields), cel.Variable("spec", fields), cel.Variable("status", fields), cel.Variable("item", fields),
 		cel.Variable("group", cel.StringType), cel.Variable("version", cel.StringType), cel.Variable("related", cel.ListType(fields)),
 		cel.Variable("labels", texts), cel.Variable("annotations", texts), cel.Variable("namespaceAnnotations", texts))
 })
+
+var statusCondition = cel.Function("condition", cel.Overload("condition",
+	[]*cel.Type{cel.DynType, cel.StringType}, cel.MapType(cel.StringType, cel.StringType),
+	cel.BinaryBinding(func(status, kind ref.Val) ref.Val {
+		fields, _ := status.Value().(map[string]any)
+		c := nested.ConditionIn(fields, fmt.Sprint(kind.Value()))
+		return types.DefaultTypeAdapter.NativeToValue(map[string]string{"status": c.Status, "message": c.Message, "why": c.Why()})
+	})))
 
 // UnmarshalJSON reads the expression.
 func (c *Condition) UnmarshalJSON(raw []byte) error { return c.read(raw, environment) }

@@ -257,6 +257,9 @@ type HealthRule struct {
 	Message Template `json:"message"`
 	// Details are the paths of texts that follow the message, as far as the object has them.
 	Details []Path `json:"details"`
+	// Computed has the fields message and details, as texts, for what a template or a path cannot say. Its
+	// variables are spec and status.
+	Computed Value `json:"computed"`
 }
 
 // Platform is a cloud or a distribution. Without a plan, a manifest that needs one of its objects is no error.

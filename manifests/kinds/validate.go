@@ -188,7 +188,7 @@ func (h *Health) validate() error {
 		if !slices.Contains([]string{"Healthy", "Progressing", "Failed"}, r.Status) {
 			return fmt.Errorf("health.rules[%d]: unknown status %q; use Healthy, Progressing or Failed", i, r.Status)
 		}
-		if err := r.When.validate(); err != nil {
+		if err := cmp.Or(r.When.validate(), validValues([]Value{r.Computed}, []string{"spec", "status"})); err != nil {
 			return fmt.Errorf("health.rules[%d]: %w", i, err)
 		}
 	}

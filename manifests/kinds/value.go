@@ -33,7 +33,7 @@ type expression struct {
 
 var valueEnvironment = sync.OnceValues(func() (*cel.Env, error) {
 	return cel.NewEnv(cel.OptionalTypes(), cel.CrossTypeNumericComparisons(true), ext.Strings(), ext.Bindings(), ext.TwoVarComprehensions(),
-		ext.Encoders(),
+		ext.Encoders(), statusCondition,
 		cel.Function("json", cel.Overload("json", []*cel.Type{cel.DynType}, cel.StringType, cel.UnaryBinding(func(v ref.Val) ref.Val {
 			text, err := jsonOf(v)
 			if err != nil {

@@ -22,7 +22,6 @@ var (
 	Project        = schema.GroupKind{Group: "project.openshift.io", Kind: "Project"}
 
 	DeploymentConfig = schema.GroupKind{Group: "apps.openshift.io", Kind: "DeploymentConfig"}
-	Route            = schema.GroupKind{Group: "route.openshift.io", Kind: "Route"}
 
 	MachineConfig     = schema.GroupKind{Group: "machineconfiguration.openshift.io", Kind: "MachineConfig"}
 	MachineConfigPool = schema.GroupKind{Group: MachineConfig.Group, Kind: "MachineConfigPool"}

@@ -8,6 +8,12 @@ kinds:
     package: "{spec.name}"
   - match: [ClusterExtension.olm.operatorframework.io]
     package: "{spec.source.catalog.packageName}"
+    health:
+      rules:
+        - when: condition(status, 'Installed').status != 'True'
+          status: Progressing
+          message: OLM has not installed it yet
+          computed: {details: ["${condition(status, 'Progressing').why}"]}
   - match: [ClusterCatalog.olm.operatorframework.io]
     health: {conditions: [Serving]}
   - match: [CatalogSource.operators.coreos.com]
@@ -74,3 +80,10 @@ object:
   spec: {source: {catalog: {packageName: openshift-pipelines-operator-rh}}}
 want:
   installs: triggers.tekton.dev
+---
+object:
+  apiVersion: olm.operatorframework.io/v1
+  kind: ClusterExtension
+  status: {conditions: [{type: Progressing, status: "True", message: no bundle matches}]}
+want:
+  health: 'Progressing: OLM has not installed it yet: no bundle matches'

@@ -12,6 +12,63 @@ kinds:
   - match: [DeploymentConfig.apps.openshift.io]
     plainWorkload: true
     dataOnNodes: true
+    health:
+      rules:
+        # With spec.test, it is scaled to 0 after each rollout.
+        - when: >-
+            !spec.?test.orValue(false) &&
+            [status.?availableReplicas, status.?updatedReplicas].exists(n, n.orValue(0) < spec.?replicas.orValue(1))
+          status: Progressing
+          computed:
+            message: >-
+              ${cel.bind(available, status.?availableReplicas.orValue(0), cel.bind(updated, status.?updatedReplicas.orValue(0),
+                  '%d of %d replicas are updated and available'.format(
+                    [int(available < updated ? available : updated), int(spec.?replicas.orValue(1))])))}
+            details: ["${condition(status, 'Progressing').why}"]
+        # During a rollout, the available pods can be the old ones.
+        - when: status.?replicas.orValue(0) > status.?updatedReplicas.orValue(0)
+          status: Progressing
+          computed:
+            message: ${string(int(status.replicas) - int(status.?updatedReplicas.orValue(0))) + ' old replicas still run'}
+            details: ["${condition(status, 'Progressing').why}"]
+  - match: [Route.route.openshift.io]
+    health:
+      rules:
+        # OpenShift can report the list as null.
+        - when: status.?ingress.orValue(null) == null
+          status: Progressing
+          message: no router has admitted it yet
+        # One router is enough. The others may be meant for other Routes.
+        - when: status.ingress.exists(r, condition(r, 'Admitted').status == 'True')
+          status: Healthy
+        - when: status.ingress.exists(r, condition(r, 'Admitted').status == 'False')
+          status: Progressing
+          computed: >-
+            ${status.ingress.filter(r, condition(r, 'Admitted').status == 'False').map(r, {
+                'message': 'router ' + r.?routerName.orValue('') + ' does not admit it',
+                'details': [condition(r, 'Admitted').why]}).last().value()}
+        - when: "true"
+          status: Progressing
+          message: no router has admitted it yet
+  - match: [MachineConfigPool.machineconfiguration.openshift.io]
+    health:
+      rules:
+        - when: condition(status, 'Degraded').status == 'True'
+          status: Progressing
+          message: the pool is degraded
+          computed:
+            details:
+              - ${condition(status, 'Degraded').why}
+              - ${condition(status, 'NodeDegraded').message}
+              - ${condition(status, 'RenderDegraded').message}
+        - when: spec.?paused.orValue(false)
+          status: Healthy
+          message: paused
+        - when: condition(status, 'Updated').status != 'True'
+          status: Progressing
+          computed:
+            message: >-
+              ${'%d of %d machines are updated'.format([int(status.?updatedMachineCount.orValue(0)), int(status.?machineCount.orValue(0))])}
   - match: [BuildConfig.build.openshift.io, Build.build.openshift.io]
     drill:
       when: spec.?output.?to.?kind.orValue('') == 'DockerImage'
@@ -185,3 +242,69 @@ want:
 object: {apiVersion: project.openshift.io/v1, kind: Project}
 want:
   derived: a view of another object, if ClusterVersion.config.openshift.io version exists
+---
+object:
+  apiVersion: apps.openshift.io/v1
+  kind: DeploymentConfig
+  spec: {replicas: 3}
+  status: {replicas: 3, availableReplicas: 3, updatedReplicas: 1, conditions: [{type: Progressing, status: "True", message: rolling out}]}
+want:
+  health: 'Progressing: 1 of 3 replicas are updated and available: rolling out'
+---
+object:
+  apiVersion: apps.openshift.io/v1
+  kind: DeploymentConfig
+  status: {replicas: 3, availableReplicas: 3, updatedReplicas: 1}
+want:
+  health: 'Progressing: 2 old replicas still run'
+---
+object:
+  apiVersion: apps.openshift.io/v1
+  kind: DeploymentConfig
+  spec: {test: true}
+  status: {replicas: 0}
+want:
+  health: Healthy
+---
+object:
+  apiVersion: route.openshift.io/v1
+  kind: Route
+  status: {ingress: [{routerName: internal, conditions: [{type: Admitted, status: "False", message: the host is taken}]}]}
+want:
+  health: 'Progressing: router internal does not admit it: the host is taken'
+---
+object:
+  apiVersion: route.openshift.io/v1
+  kind: Route
+  status: {ingress: [{conditions: [{type: Admitted, status: "False"}]}, {conditions: [{type: Admitted, status: "True"}]}]}
+want:
+  health: Healthy
+---
+object:
+  apiVersion: route.openshift.io/v1
+  kind: Route
+  status: {ingress: null}
+want:
+  health: 'Progressing: no router has admitted it yet'
+---
+object:
+  apiVersion: machineconfiguration.openshift.io/v1
+  kind: MachineConfigPool
+  status: {conditions: [{type: Degraded, status: "True"}, {type: NodeDegraded, status: "True", message: a node is stuck}]}
+want:
+  health: 'Progressing: the pool is degraded: a node is stuck'
+---
+object:
+  apiVersion: machineconfiguration.openshift.io/v1
+  kind: MachineConfigPool
+  status: {machineCount: 3, updatedMachineCount: 1}
+want:
+  health: 'Progressing: 1 of 3 machines are updated'
+---
+object:
+  apiVersion: machineconfiguration.openshift.io/v1
+  kind: MachineConfigPool
+  spec: {paused: true}
+  status: {machineCount: 3}
+want:
+  health: 'Healthy: paused'
