@@ -26,7 +26,6 @@ var algorithms = map[string][]string{
 	"openshift.io":               ofOpenShift,
 	"operatorframework.io":       ofOpenShift,
 	"operators.coreos.com":       ofOpenShift,
-	"velero.io":                  {"manifests/apply/restore.go"},
 	"volsync.backube":            {"manifests/drill/needs.go"},
 }
 
