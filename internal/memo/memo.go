@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"golang.org/x/sync/semaphore"
 	"k8s.io/utils/lru"
 )
 
@@ -91,42 +92,51 @@ func (c *Cache[K, V]) Remove(key K) {
 // Len returns the number of values.
 func (c *Cache[K, V]) Len() int { return c.values.Len() }
 
-// Locks lets one caller at a time compute the value of a key, so that the others find it in a Cache. The zero
-// value is ready for use.
+// Locks limits the callers that work on a key at a time. With Lock, one computes the value of a key, so that the
+// others find it in a Cache. The zero value is ready for use.
 type Locks[K comparable] struct {
-	mu   sync.Mutex
-	held map[K]chan struct{}
+	mu    sync.Mutex
+	inUse map[K]*slots
+}
+
+type slots struct {
+	free *semaphore.Weighted
+	// users have a slot or wait for one.
+	users int
 }
 
 // Lock waits until no other caller has the key. It returns the cause of ctx if that ends first.
 func (l *Locks[K]) Lock(ctx context.Context, key K) (unlock func(), err error) {
-	for {
-		released, mine := l.take(key)
-		if mine {
-			return func() {
-				l.mu.Lock()
-				defer l.mu.Unlock()
-				delete(l.held, key)
-				close(released)
-			}, nil
-		}
-		select {
-		case <-released:
-		case <-ctx.Done():
-			return nil, context.Cause(ctx)
-		}
-	}
+	return l.Share(ctx, key, 1)
 }
 
-func (l *Locks[K]) take(key K) (released chan struct{}, mine bool) {
+// Share is like Lock, for up to limit callers at a time. All callers must pass the same limit for a key.
+func (l *Locks[K]) Share(ctx context.Context, key K, limit int64) (unlock func(), err error) {
+	s := l.join(key, limit)
+	if !s.free.TryAcquire(1) && s.free.Acquire(ctx, 1) != nil {
+		l.leave(key)
+		return nil, context.Cause(ctx)
+	}
+	return func() { s.free.Release(1); l.leave(key) }, nil
+}
+
+func (l *Locks[K]) join(key K, limit int64) *slots {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if released = l.held[key]; released != nil {
-		return released, false
+	if l.inUse == nil {
+		l.inUse = map[K]*slots{}
 	}
-	if l.held == nil {
-		l.held = map[K]chan struct{}{}
+	if l.inUse[key] == nil {
+		l.inUse[key] = &slots{free: semaphore.NewWeighted(limit)}
 	}
-	l.held[key] = make(chan struct{})
-	return l.held[key], true
+	l.inUse[key].users++
+	return l.inUse[key]
+}
+
+func (l *Locks[K]) leave(key K) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.inUse[key].users--; l.inUse[key].users == 0 {
+		delete(l.inUse, key)
+	}
 }

@@ -11,6 +11,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	"k8s.io/utils/lru"
+
+	"github.com/refloat-dev/refloat/internal/memo"
 )
 
 const (
@@ -32,7 +34,7 @@ type Registries struct {
 	// answers has an *answer for each question, and pauses the end of the pause for each server and
 	// its credentials. The keys are digests, so that no credentials stay in memory.
 	answers, pauses *lru.Cache
-	slots           slots
+	slots           memo.Locks[any]
 
 	// timeout limits the requests for one image.
 	timeout time.Duration
@@ -41,7 +43,7 @@ type Registries struct {
 // NewRegistries returns Registries without answers.
 func NewRegistries(now func() time.Time) *Registries {
 	return &Registries{
-		now: now, answers: lru.New(mostAnswers), pauses: lru.New(mostPauses), slots: slots{of: map[any]*slot{}},
+		now: now, answers: lru.New(mostAnswers), pauses: lru.New(mostPauses),
 		timeout: defaultTimeout,
 	}
 }
@@ -93,7 +95,7 @@ func (r *Registries) answer(ctx context.Context, a *asker, q question, usable fu
 		return *before
 	}
 	got := answer{Status: NoAnswer, Reason: outOfTime}
-	if done, ok := r.slots.take(ctx, id, 1); ok {
+	if done, err := r.slots.Lock(ctx, id); err == nil {
 		defer done()
 		if since := r.kept(id); since != nil && since != before {
 			return *since
@@ -120,7 +122,7 @@ func (a *answer) outlastsSilence(now time.Time) bool {
 
 // inTurn asks when the server has a free slot.
 func (r *Registries) inTurn(ctx context.Context, a *asker, q question) answer {
-	if free, ok := r.slots.take(ctx, q.host, perServer); ok {
+	if free, err := r.slots.Share(ctx, q.host, perServer); err == nil {
 		defer free()
 		if got := r.unlessPaused(ctx, a, q); got.Status != NoAnswer || ctx.Err() == nil {
 			return got
@@ -162,40 +164,4 @@ func pauseOf(header string, now time.Time) time.Duration {
 		pause = at.Sub(now)
 	}
 	return min(pause, longestPause)
-}
-
-// slots has a semaphore for each key that is in use.
-type slots struct {
-	mu sync.Mutex
-	of map[any]*slot
-}
-
-type slot struct {
-	taken chan struct{}
-	users int
-}
-
-// take waits for one of size slots of a key. It reports false if the context ends first.
-func (s *slots) take(ctx context.Context, key any, size int) (free func(), ok bool) {
-	s.mu.Lock()
-	if s.of[key] == nil {
-		s.of[key] = &slot{taken: make(chan struct{}, size)}
-	}
-	one := s.of[key]
-	one.users++
-	s.mu.Unlock()
-	leave := func() {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		if one.users--; one.users == 0 {
-			delete(s.of, key)
-		}
-	}
-	select {
-	case one.taken <- struct{}{}:
-		return func() { <-one.taken; leave() }, true
-	case <-ctx.Done():
-		leave()
-		return nil, false
-	}
 }
