@@ -2,7 +2,7 @@ package render
 
 import (
 	"bytes"
-	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"io"
 
@@ -23,8 +23,7 @@ func looksLikeJSON(data []byte) bool {
 // splitJSON cuts a stream of JSON values. It also checks depth and keys, token by token, so that
 // nothing recurses. Text that turns out not to be JSON is returned as YAML.
 func splitJSON(file string, data []byte) ([]document, error) {
-	decoder := json.NewDecoder(bytes.NewReader(data))
-	decoder.UseNumber()
+	decoder := jsontext.NewDecoder(bytes.NewReader(data), jsontext.AllowInvalidUTF8(true))
 	var docs []document
 	line, counted := 1, 0 // of the last value's start; counting from the beginning each time would take quadratic time
 	for {
@@ -55,58 +54,27 @@ func splitJSON(file string, data []byte) ([]document, error) {
 	}
 }
 
-// level is an open object or list.
-type level struct {
-	keys map[string]bool // nil for a list
-	key  bool            // the next string is a key
-}
-
 // skipValue reads one value. io.EOF means that there are no more values.
-func skipValue(file string, data []byte, decoder *json.Decoder) error {
-	var open []level
+func skipValue(file string, data []byte, decoder *jsontext.Decoder) error {
+	fault := func(offset int64, format string, args ...any) error {
+		return inputErrorf(file, lineAt(data, int(offset)), format, args...)
+	}
 	for nodes := 0; ; nodes++ {
-		token, err := decoder.Token()
-		if err != nil {
-			if errors.Is(err, io.EOF) && len(open) > 0 {
-				return io.ErrUnexpectedEOF
-			}
+		_, err := decoder.ReadToken()
+		syntax, _ := errors.AsType[*jsontext.SyntacticError](err)
+		switch {
+		case errors.Is(err, jsontext.ErrDuplicateName):
+			return fault(syntax.ByteOffset, "has the key %q twice: remove one", syntax.JSONPointer.LastToken())
+		case syntax != nil:
+			return syntax.Err // without the keys that lead to it
+		case err != nil:
 			return err
-		}
-		at := func() int { return lineAt(data, int(decoder.InputOffset())) }
-		if nodes > maxNodes {
-			return inputErrorf(file, at(), "has more than %d values", maxNodes)
-		}
-		top := len(open) - 1
-		switch t := token.(type) {
-		case json.Delim:
-			switch t {
-			case '{', '[':
-				if len(open) >= maxDepth {
-					return inputErrorf(file, at(), "is nested deeper than %d levels", maxDepth)
-				}
-				l := level{}
-				if t == '{' {
-					l = level{keys: map[string]bool{}, key: true}
-				}
-				open = append(open, l)
-				continue
-			default:
-				open = open[:top]
-			}
-		case string:
-			if top >= 0 && open[top].key {
-				if open[top].keys[t] {
-					return inputErrorf(file, at(), "has the key %q twice: remove one", t)
-				}
-				open[top].keys[t] = true
-				open[top].key = false
-				continue
-			}
-		}
-		if len(open) == 0 {
+		case nodes > maxNodes:
+			return fault(decoder.InputOffset(), "has more than %d values", maxNodes)
+		case decoder.StackDepth() > maxDepth:
+			return fault(decoder.InputOffset(), "is nested deeper than %d levels", maxDepth)
+		case decoder.StackDepth() == 0:
 			return nil
 		}
-		// A value ended. In an object, the next string is a key again.
-		open[len(open)-1].key = open[len(open)-1].keys != nil
 	}
 }
