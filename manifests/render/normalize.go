@@ -4,10 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // setByServer are metadata fields that only an API server can set. Exported manifests contain them.
@@ -92,14 +91,8 @@ func isCRD(o *manifests.Object) bool {
 	return o.GroupKind() == index.CRD
 }
 
-// clusterScoped reports whether the object is of a built-in cluster-scoped kind that may occur next
-// to Cluster API manifests.
+// clusterScoped reports whether the object is of a built-in cluster-scoped kind.
 func clusterScoped(o *manifests.Object) bool {
-	switch o.GroupKind() {
-	case index.APIService, index.ClusterRole, index.ClusterRoleBinding, index.CRD, index.IngressClass, index.Namespace,
-		index.PriorityClass, index.RuntimeClass, index.StorageClass, index.Volume,
-		schema.GroupKind{Kind: "Node"}, schema.GroupKind{Group: "storage.k8s.io", Kind: "CSIDriver"}:
-		return true
-	}
-	return o.GroupVersionKind().Group == "admissionregistration.k8s.io"
+	kind := builtin.Lookup(o.GroupKind())
+	return kind != nil && !kind.Namespaced
 }
