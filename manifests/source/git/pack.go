@@ -3,8 +3,10 @@ package git
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"errors"
 	"io"
+	"math"
 
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/cache"
@@ -38,25 +40,11 @@ func openPack(ctx context.Context, pack []byte, limits Limits) (*store, error) {
 // deltaTarget returns the size of the object that a delta creates. It is the second of the two
 // variable-length numbers at the start.
 func deltaTarget(start *bytes.Buffer) (int64, error) {
-	if _, err := variableLength(start); err != nil {
+	if _, err := binary.ReadUvarint(start); err != nil {
 		return 0, err
 	}
-	return variableLength(start)
-}
-
-func variableLength(r io.ByteReader) (int64, error) {
-	var n int64
-	for shift := 0; shift < 63; shift += 7 {
-		b, err := r.ReadByte()
-		if err != nil {
-			return 0, io.ErrUnexpectedEOF
-		}
-		n |= int64(b&0x7f) << shift
-		if b&0x80 == 0 {
-			return n, nil
-		}
-	}
-	return 0, errors.New("a delta declares an impossible size")
+	size, err := binary.ReadUvarint(start)
+	return int64(min(size, math.MaxInt64)), err
 }
 
 // headWriter keeps the first bytes and discards the rest.
