@@ -45,7 +45,7 @@ func ClusterMetadata(mapper meta.RESTMapper) *metav1.PartialObjectMetadata {
 // AnyVersion returns a client that reads, patches and deletes the v1beta2 types of Clusters also if
 // the management cluster serves only v1beta1. Patches may change only metadata, spec.paused and
 // status.conditions.
-func AnyVersion(c client.Client) client.Client { return &anyVersion{Client: c} }
+func AnyVersion(c client.Client) client.WithWatch { return &anyVersion{Client: c} }
 
 type anyVersion struct {
 	client.Client

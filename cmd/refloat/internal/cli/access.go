@@ -137,7 +137,7 @@ func ClientFor(config *rest.Config) (client.WithWatch, error) {
 	if err != nil {
 		return nil, err
 	}
-	return watching{capi.AnyVersion(c), c}, nil
+	return capi.AnyVersion(c), nil
 }
 
 // PlainClient is ClientFor without the conversion between versions of Cluster API.
@@ -151,17 +151,6 @@ func PlainClient(config *rest.Config) (client.WithWatch, error) {
 		return nil, fmt.Errorf("reach the management cluster at %s: %w", config.Host, err)
 	}
 	return c, nil
-}
-
-// watching adds the watches of one client to another.
-type watching struct {
-	client.Client
-	watches client.WithWatch
-}
-
-// Watch implements client.WithWatch.
-func (w watching) Watch(ctx context.Context, list client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
-	return w.watches.Watch(ctx, list, options...)
 }
 
 // OnNamed returns the RunE of a command whose argument names an object of the management cluster.
