@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -157,6 +158,10 @@ func missingReferences(c *checker) {
 		if r.to.Kind == "Secret" {
 			f.fix = fmt.Sprintf("Add %s/%s to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file, "+
 				"or add a SealedSecret, ExternalSecret or Certificate that creates it.", r.to.Namespace, r.to.Name)
+		}
+		if f.caveat != "" && len(f.by) == 0 {
+			f.why = "This is a problem only if a new cluster does not get it that way."
+			f.fix = "None if it does. Otherwise: " + cmp.Or(f.fix, rule(f.rule).Fix)
 		}
 		c.report(r.from, f)
 	}
