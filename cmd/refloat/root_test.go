@@ -60,6 +60,7 @@ var sharedMeanings = map[string]string{
 	"addr":               "address to listen on",
 	"all":                "all plans|every Cluster",
 	"all-namespaces":     "all namespaces",
+	"allow-remote-bases": "allow remote kustomize bases",
 	"confirm":            "skip the prompt",
 	"default-namespace":  "namespace for objects",
 	"drill":              "a drill",
