@@ -3,6 +3,7 @@
 package tools
 
 import (
+	"bytes"
 	_ "embed"
 	"path"
 	"regexp"
@@ -21,6 +22,8 @@ type Tool struct {
 	Files    []string       `json:"files"`
 	Contains *regexp.Regexp `json:"contains"`
 	Lacks    *regexp.Regexp `json:"lacks"`
+	// Word is a part of every match of Contains. It is optional, and spares a slow search in large files such as CRDs.
+	Word string `json:"word"`
 	// Namespace finds the namespaces that a file deploys to, in its group. With a match of Elsewhere, the file can also
 	// deploy to others. A tool has both or neither.
 	Namespace *regexp.Regexp `json:"namespace"`
@@ -51,12 +54,18 @@ var all = sync.OnceValues(func() (tools []*Tool, err error) {
 func Of(name string, content func() []byte) *Tool {
 	tools, _ := all() // a test reads the table
 	for _, t := range tools {
-		if slices.ContainsFunc(t.Files, func(pattern string) bool { return endsWith(name, pattern) }) &&
-			(t.Contains == nil || t.Contains.Match(content())) && (t.Lacks == nil || !t.Lacks.Match(content())) {
+		if slices.ContainsFunc(t.Files, func(pattern string) bool { return endsWith(name, pattern) }) && t.recognizes(content) {
 			return t
 		}
 	}
 	return nil
+}
+
+func (t *Tool) recognizes(content func() []byte) bool {
+	if t.Word != "" && !bytes.Contains(content(), []byte(t.Word)) {
+		return false
+	}
+	return (t.Contains == nil || t.Contains.Match(content())) && (t.Lacks == nil || !t.Lacks.Match(content()))
 }
 
 // Namespaces returns those that a file of the tool deploys to; nil if it can be any.

@@ -9,6 +9,7 @@
   files: [helmwave.y*ml, helmwave.y*ml.tpl]
 - name: Helmsman
   files: ["*.yaml", "*.yml", "*.toml"]
+  word: helmRepos
   contains: '(?ms)^(helmRepos:|\[helmRepos\]).*^(apps:|\[apps[].])'
 - name: Skaffold
   files: [skaffold.y*ml]
@@ -34,6 +35,7 @@
   outputs: [compiled]
 - name: ytt
   files: ["*.yaml", "*.yml"]
+  word: '#@'
   contains: '(?m)(^|\s)#@( ?load\(|data/values|overlay/| data\.values| if | for | def )'
   owns: .
   command: ytt -f DIR
@@ -57,6 +59,7 @@
   elsewhere: '"resource"|kubectl_manifest|kustomization_resource|kubernetes_manifest|\bnamespace\s*=\s*([^"\s]|"[^"]*\$)'
 - name: Ansible
   files: ["*.yaml", "*.yml"]
+  word: '.helm:'
   contains: '(?m)^[ -]*(kubernetes\.core|community\.kubernetes)\.helm:'
 - name: Pulumi
   files: ["*.ts", "*.js", "*.py", "*.go", "*.cs", Pulumi.yaml]
