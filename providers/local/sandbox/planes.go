@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -38,6 +39,9 @@ func OpenPlanes(ctx context.Context, o Options) (*Planes, error) {
 	}
 	binaries := u.parts.settings.Binaries
 	driver := &fleet.Real{Binaries: binaries, Clock: u.options.Clock, Log: logr.Discard()}
+	if os.Getenv("GOGC") == "" { // large CRDs keep the API server collecting: this saves a tenth of its time, for 300 MiB
+		driver.GOGC = 200
+	}
 	if o.Nodes != nil {
 		if driver.Nodes, err = nodes.Process(*o.Nodes, binaries.Node); err != nil {
 			return nil, err

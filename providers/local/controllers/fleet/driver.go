@@ -54,8 +54,10 @@ type Real struct {
 	Binaries    assets.Binaries
 	Nodes       process.Spec
 	AuditPolicy []byte
-	Clock       clock.WithTicker
-	Log         logr.Logger
+	// GOGC is as in controlplane.Options.
+	GOGC  int
+	Clock clock.WithTicker
+	Log   logr.Logger
 }
 
 // Reserve implements Driver.
@@ -86,7 +88,7 @@ func (r *Real) Start(ctx context.Context, dir, name string, want Want) (Plane, e
 	}
 	plane, err := controlplane.Start(ctx, controlplane.Options{
 		Dir: dir, Name: name, Role: role, Early: true, Nodes: r.Nodes, ServiceRanges: want.ServiceRanges,
-		Binaries: r.Binaries, Authorities: want.Authorities, AuditPolicy: r.AuditPolicy,
+		Binaries: r.Binaries, Authorities: want.Authorities, AuditPolicy: r.AuditPolicy, GOGC: r.GOGC,
 		Clock: r.Clock, Log: r.Log.WithValues("cluster", name),
 	})
 	if err != nil {
