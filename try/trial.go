@@ -95,8 +95,8 @@ func (t *Trial) Lint(ctx context.Context) error {
 		alone := t.survey.Alone(dir)
 		if len(alone) > 0 {
 			t.Say("No cluster deploys %s, so it is checked alone.", dir)
-			t.Clusters, t.drills = nil, map[*Cluster]Request{}
-			err = t.lintAll(ctx, t.withValues(alone))
+			t.Clusters, t.drills, t.found = nil, map[*Cluster]Request{}, t.withValues(alone)
+			err = t.lintAll(ctx, t.found)
 		} else if t.Named && !slices.ContainsFunc(t.survey.Unread, func(u entry.Unread) bool { return entry.Within(u.File, dir) }) {
 			return t.nothingFound()
 		}

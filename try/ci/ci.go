@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/junit"
@@ -66,13 +67,27 @@ func writeText(w io.Writer, clusters []*try.Cluster, findings func(io.Writer, *l
 	linttext.Remarks(&b, all)
 	writeNeeds(&b, all.Needs, "  ", line)
 	for i, c := range clusters {
-		if i > 0 {
-			b.WriteByte('\n')
+		if i+1 < len(clusters) && sameResult(c, clusters[i+1]) { // the last of them speaks for all
+			fmt.Fprintln(&b, details(c)[0])
+			continue
 		}
 		fmt.Fprintf(&b, "%s\n%s\n", strings.Join(details(c), "\n"), c.Answer())
+		if i+1 < len(clusters) {
+			b.WriteByte('\n')
+		}
 	}
 	_, err := w.Write(b.Bytes())
 	return err
+}
+
+// sameResult reports whether two clusters were drilled, and differ only in their names and recovery times.
+func sameResult(a, b *try.Cluster) bool {
+	if a.Drill == nil || b.Drill == nil {
+		return false
+	}
+	drill, other := *a.Drill, *a
+	drill.Seconds, other.Drill = b.Drill.Seconds, &drill
+	return slices.Equal(details(&other)[1:], details(b)[1:]) && a.Answer() == b.Answer()
 }
 
 // writeNeeds lists what is outside Git by design, with a prefix before each.

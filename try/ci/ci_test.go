@@ -22,3 +22,28 @@ func TestTextOfARepositoryIsEscaped(t *testing.T) {
 		t.Error(summary.String())
 	}
 }
+
+func TestDrillsWithTheSameResultShareTheirLines(t *testing.T) {
+	var clusters []*try.Cluster
+	for i, matched := range []int{5, 5, 6} {
+		c := try.Linted([]string{"abc"[i : i+1]}, &lint.Report{}, nil)
+		c.Verdict, c.Drill = try.Yes, &try.Drill{Kubernetes: "v1.36.3", Seconds: float64(i), Matched: matched, NotProvable: matched - 5}
+		clusters = append(clusters, c)
+	}
+	const want = `paths  a
+paths  b
+lint   0 objects: 0 errors, 0 warnings, 0 notes
+drill  5 objects verified on Kubernetes v1.36.3, recovery time 1s
+Would come up: yes
+
+paths  c
+lint   0 objects: 0 errors, 0 warnings, 0 notes
+drill  6 objects verified on Kubernetes v1.36.3, recovery time 2s
+note   1 not provable: hooks that ran, or objects that need real pods (--nodes containers)
+Would come up: yes
+`
+	var out strings.Builder
+	if err := Text(&out, clusters); err != nil || out.String() != want {
+		t.Errorf("%v:\n%s", err, &out)
+	}
+}

@@ -33,11 +33,17 @@ func Findings(w io.Writer, r *lint.Report) {
 }
 
 // Brief prints the findings so that they fit on a screen: the first errors in full, and a line for each further one and for
-// the first warnings. It returns the findings that it has left out, and false if it has printed all in full.
+// the first warnings. It returns the findings that it has left out, and false if there are so few that it has printed each.
 func Brief(w io.Writer, r *lint.Report) (left []lint.Finding, shortened bool) {
 	const few, mostInFull, mostErrors, mostWarnings, mostUnchecked = 3, 2, 15, 6, 4
 	if len(r.Findings) <= few {
-		Findings(w, r)
+		for _, f := range r.Findings {
+			if f.Excusable && f.Severity != lint.Error { // it needs no fix until the unread part is known
+				fmt.Fprintf(w, "%s\n  what  %s\n\n", heading(f), printable(sentence(f.Message)))
+			} else {
+				finding(w, f)
+			}
+		}
 		return nil, false
 	}
 	var errors, unchecked, warnings []lint.Finding
