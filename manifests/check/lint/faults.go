@@ -39,6 +39,9 @@ func fileFaults(c *checker) {
 		}
 		out := withoutObject(name, f.Origin, strings.ReplaceAll(f.Message, "\n", " "))
 		out.Subject = cmp.Or(f.Subject, sharedCause(obstacle))
+		if unfetched && out.Subject == "" {
+			out.Subject = c.private.Scrub(fetch.Err.Error())
+		}
 		out.Missing = f.Missing
 		out.chart = errors.Is(f.Err, errChartSkipped)
 		switch {

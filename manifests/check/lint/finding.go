@@ -142,7 +142,7 @@ func (f Finding) cause() string {
 		cause = f.Object.Group
 	case f.Rule == sourceGone && f.Subject != "":
 		cause = f.Subject[strings.LastIndex(f.Subject, " ")+1:] // the row of the table
-	case f.Subject != "" && (f.Unchecked() || strings.HasPrefix(f.Rule, "missing-")):
+	case f.Subject != "" && (f.Unchecked() || f.Rule == "invalid-manifest" || strings.HasPrefix(f.Rule, "missing-")):
 		cause = f.Subject
 	case f.Rule == "invalid-manifest" && f.Origin.File != "": // a template or a base that is rendered several times
 		cause = f.Origin.String()

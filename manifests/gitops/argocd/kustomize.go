@@ -26,7 +26,10 @@ func (j *sourceJob) kustomize(ctx context.Context) (*render.Result, error) {
 	o := cmp.Or(j.source.Kustomize, &kustomizeOptions{})
 	request := KustomizeRequest{
 		Tree: j.tree, Path: j.dir, KubeVersion: plainVersion(o.KubeVersion), APIVersions: o.APIVersions,
-		EnableHelm: j.settings.EnableHelm || j.source.Plugin != nil,
+		EnableHelm: j.settings.EnableHelm,
+	}
+	if j.source.Plugin != nil { // see hasKustomizePlugin; it does not tell Helm the kinds of the cluster
+		request.EnableHelm, request.APIVersions = true, []string{"v1"}
 	}
 	file := render.KustomizationIn(j.tree.FS, j.dir)
 	if file == "" {
