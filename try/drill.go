@@ -143,7 +143,8 @@ func (d *drillRun) provision(ctx context.Context) (string, error) {
 	ours := func(context.Context) error { return nil } // only this process has the keys of the cluster
 	d.target = engine.Target{Config: config, Guard: ours, Simulated: d.report.Simulated}
 	version := d.plan.Spec.Cluster.Variables["KUBERNETES_VERSION"]
-	return "Kubernetes " + version + ", Services in " + strings.Join(d.ranges, " and "), d.engine.WriteBootstrapSecrets(ctx, d.target, d.secrets)
+	message := "Kubernetes " + version + ", Services in " + strings.Join(d.ranges, " and ")
+	return message, d.engine.WriteBootstrapSecrets(ctx, d.target, d.secrets)
 }
 
 func (d *drillRun) apply(ctx context.Context) (string, error) {

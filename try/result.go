@@ -298,7 +298,8 @@ func (d *Drill) Limits() string {
 	case d.Containers:
 		limits = append(limits, fmt.Sprintf("the health of %d is not provable, see the report", d.NotProvable))
 	default:
-		limits = append(limits, fmt.Sprintf("%d not provable: hooks that ran, or objects that need real pods (--nodes containers)", d.NotProvable))
+		const why = "hooks that ran, or objects that need real pods (--nodes containers)"
+		limits = append(limits, fmt.Sprintf("%d not provable: %s", d.NotProvable, why))
 	}
 	if d.Omitted > 0 {
 		limits = append(limits, leftOut(d.Omitted))

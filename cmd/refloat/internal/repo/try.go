@@ -100,7 +100,8 @@ func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	o.lint.state.addFlags(flags)
 	o.lint.state.addOffline(flags)
 	flags.Lookup("default-namespace").Usage += ` (default "default")`
-	flags.BoolVar(&o.lint.state.remoteBases, "allow-remote-bases", false, "allow remote kustomize bases (default: unless --bootstrap-file is set)")
+	flags.BoolVar(&o.lint.state.remoteBases, "allow-remote-bases", false,
+		"allow remote kustomize bases (default: unless --bootstrap-file is set)")
 	o.addRepositoryFlags(flags)
 	flags.BoolVar(&o.lintOnly, "lint-only", false, "skip the drill")
 	flags.StringArrayVar(&o.values, "values", nil, "values file for the chart that is checked, relative to DIR (repeatable)")
