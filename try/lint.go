@@ -289,7 +289,10 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	for _, s := range t.config.Assume.Secrets {
 		now.Report.Needs = append(now.Report.Needs, lint.Need{What: "Secret " + s + ", as " + repoconfig.File + " says"})
 	}
-	now.doubtBeside()
+	doubted := now.doubtBeside()
+	if slices.ContainsFunc(now.Report.Findings, func(f lint.Finding) bool { return f.Rule == lint.BesideRelease }) {
+		now.Gaps = append(now.Gaps, "Flux alone would be stuck")
+	}
 	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)
 	c.Ignored = append(c.Ignored, t.ignoredFiles()...)
 	c.target, c.read, c.Left = now.target, now.read, now.left
@@ -301,7 +304,7 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 		c.Values = append(c.Values, now.target.Values[p]...)
 	}
 	t.Clusters = append(t.Clusters, c)
-	if c.Verdict == Probably {
+	if c.Verdict == Probably && !doubted { // the drill would fail at those files
 		t.drills[c] = Request{Name: t.uniqueName(paths[0]), Paths: paths, Objects: now.Objects, Options: forDrill(t.options(now.target), now)}
 	}
 	t.done(marks[c.Verdict], "Lint", began, c.Name())
@@ -309,19 +312,21 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 }
 
 // doubtBeside turns the invalid objects in files beside a root into warnings and a gap. Nothing refers to such a file, so it
-// may be an example, a template, or a patch for kubectl.
-func (c *checked) doubtBeside() {
+// may be an example, a template, or a patch for kubectl. It reports whether there are any.
+func (c *checked) doubtBeside() bool {
 	var files []string
 	for i, f := range c.Report.Findings {
 		if f.Severity == lint.Error && slices.Contains(c.target.Beside, f.File) && strings.HasPrefix(f.Rule, "invalid-") {
-			c.Report.Findings[i].Severity = lint.Warning
-			c.Report.Findings[i].Message += "; Refloat only assumes that this file is applied with the root"
-			files = append(files, f.File)
+			f.Severity, f.Basis = lint.Warning, ""
+			f.Message += "; Refloat only assumes that this file is applied with the root"
+			f.Fix += " If you do not apply it, list the paths of the cluster in " + repoconfig.File + "."
+			c.Report.Findings[i], files = f, append(files, f.File)
 		}
 	}
 	if len(files) > 0 {
 		c.Gaps = append(c.Gaps, "it is unknown whether you apply "+some(text.Distinct(files)))
 	}
+	return len(files) > 0
 }
 
 // content matches a line of YAML that is more than a comment or a separator.

@@ -69,7 +69,7 @@ func besideRelease(c *checker) {
 			continue
 		}
 		if by := c.Get(c.units[crd.By.Origin.Unit].Definition); by != nil && by.Origin.Unit == it.Origin.Unit {
-			all.add(it, finding{rule: "resource-beside-its-release", subject: by.ID.String(),
+			all.add(it, finding{rule: BesideRelease, subject: by.ID.String(),
 				message: fmt.Sprintf("Flux would be stuck on a new cluster: "+
 					"%s has {}, but the CRD comes from %s, which it has not applied yet", it.Origin.Unit, by.ID)})
 		}

@@ -16,6 +16,9 @@ const DrillFailed = "drill-failed"
 // NotDeployed is the rule for manifests that refloat try finds in no cluster.
 const NotDeployed = "not-deployed"
 
+// BesideRelease is the rule for a Kustomization that Refloat can apply, and Flux cannot.
+const BesideRelease = "resource-beside-its-release"
+
 // unread reports the definitions in Input.Unread.
 func unread(c *checker) {
 	for _, u := range c.in.Unread {
