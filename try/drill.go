@@ -157,8 +157,8 @@ func (d *drillRun) apply(ctx context.Context) (string, error) {
 // verify compares until the cluster matches, because controllers can still write after the objects are healthy.
 func (d *drillRun) verify(ctx context.Context) (string, error) {
 	settings := engine.VerifySettings{
-		Expected: gitops.IDs(d.options.BootstrapSecrets),
-		Patience: max(recovery.WaveTimeout(d.plan.Spec), time.Minute),
+		Expected:     gitops.IDs(d.options.BootstrapSecrets),
+		MatchTimeout: max(recovery.WaveTimeout(d.plan.Spec), time.Minute),
 	}
 	v, err := d.engine.Verify(ctx, d.rendered, d.target, settings, d.showProgress)
 	if err != nil {

@@ -86,7 +86,7 @@ func TLSConfig(server string, ca, certificate, key []byte) (*tls.Config, error) 
 // retries after temporary errors and logs nothing. Close its idle connections after use.
 func NewClient(o Options) *retryablehttp.Client {
 	c := retrying(NewPlainClient(o))
-	c.HTTPClient.Transport = patientTransport{newTransport(o)}
+	c.HTTPClient.Transport = idleTransport{newTransport(o)}
 	c.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
 		if _, ok := errors.AsType[Refusal](err); ok || errors.Is(err, errSilent) {
 			return false, err

@@ -93,7 +93,7 @@ func Post(ctx context.Context, m Message) (answer string, err error) {
 // not follow redirects.
 func hookClient(m Message, last *error) (*retryablehttp.Client, error) {
 	c := NewClient(Options{})
-	transport, ok := c.HTTPClient.Transport.(patientTransport)
+	transport, ok := c.HTTPClient.Transport.(idleTransport)
 	if !ok {
 		return nil, errors.New("unexpected transport in the HTTP client")
 	}

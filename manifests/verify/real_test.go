@@ -340,18 +340,18 @@ func TestExpectedObjectsAreNotExtra(t *testing.T) {
 	only(t, "extra", verified(t, objects, verify.Options{Expected: []manifests.ID{expected.ID()}}).Extra, "", "")
 }
 
-func TestPatienceEndsWithTheChangeThatMatches(t *testing.T) {
-	objects := []manifests.Object{testenv.Namespace("patient"), testenv.ConfigMap("patient", "late", "a")}
+func TestWaitEndsWithTheChangeThatMatches(t *testing.T) {
+	objects := []manifests.Object{testenv.Namespace("awaited"), testenv.ConfigMap("awaited", "late", "a")}
 	applied(t, objects[:1])
-	if r := verified(t, objects, verify.Options{Patience: time.Nanosecond}); r.Clean() || len(r.Missing) != 1 {
+	if r := verified(t, objects, verify.Options{MatchTimeout: time.Nanosecond}); r.Clean() || len(r.Missing) != 1 {
 		t.Errorf("after the limit: %+v", r)
 	}
 	create := func(verify.Wait) {
-		if _, err := client(t).Resource(configMaps).Namespace("patient").Create(t.Context(), objects[1].Unstructured, metav1.CreateOptions{}); err != nil {
+		if _, err := client(t).Resource(configMaps).Namespace("awaited").Create(t.Context(), objects[1].Unstructured, metav1.CreateOptions{}); err != nil {
 			t.Error(err)
 		}
 	}
-	if r := verified(t, objects, verify.Options{Patience: testenv.Timeout, Tell: create}); !r.Clean() {
+	if r := verified(t, objects, verify.Options{MatchTimeout: testenv.Timeout, Tell: create}); !r.Clean() {
 		t.Errorf("after the change: %+v", r)
 	}
 }

@@ -45,8 +45,8 @@ type Options struct {
 	// Inventory is that of an earlier report about the new cluster. Without one, the objects of
 	// Kubernetes are recognized by their names, labels and field managers.
 	Inventory *Inventory
-	// Patience is how long the cluster may take to match. 0 means one comparison.
-	Patience time.Duration
+	// MatchTimeout is how long the cluster may take to match. 0 means one comparison.
+	MatchTimeout time.Duration
 	// StableFor is how long the objects must stay healthy after a successful comparison. The
 	// comparison is then repeated. 0 means no wait.
 	StableFor time.Duration
@@ -189,7 +189,7 @@ func Verify(ctx context.Context, objects []manifests.Object, o Options) (*Report
 		}
 		defer o.asker.Close()
 	}
-	report, err := verifyPatiently(ctx, newTarget(objects, o, client))
+	report, err := verifyUntilMatch(ctx, newTarget(objects, o, client))
 	if err != nil || o.StableFor <= 0 || !report.Clean() {
 		return report, err
 	}

@@ -16,8 +16,8 @@ type VerifySettings struct {
 	// objects must stay healthy.
 	Thorough  bool
 	StableFor time.Duration
-	// Patience is as in verify.Options.
-	Patience time.Duration
+	// MatchTimeout is as in verify.Options.
+	MatchTimeout time.Duration
 	// AllChanges lists up to 200 fields of a changed object, not five.
 	AllChanges bool
 	// Expected objects are not extra.
@@ -56,7 +56,7 @@ func (e *engine) Verify(
 		Simulated: target.Simulated, Partial: e.Partial, Log: e.Log, Clock: e.Clock,
 		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor,
 		Expected: settings.Expected, Inventory: settings.Inventory, Confidential: rendered.Confidential, Unproven: unproven.Objects,
-		Makers: rendered.Makers, Patience: settings.Patience,
+		Makers: rendered.Makers, MatchTimeout: settings.MatchTimeout,
 		Tell: func(w verify.Wait) { onProgress(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
 	})
 	if err != nil {

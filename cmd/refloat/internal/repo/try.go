@@ -159,12 +159,12 @@ func (o *tryOptions) inWorkDir(ctx context.Context, env cli.Env, do func(context
 	return errors.Join(err, remove())
 }
 
-// patience is how long refloat try waits for a server that sends nothing. docs/start/try.md states it.
-const patience = 20 * time.Second
+// idleTimeout is how long refloat try waits for a server that sends nothing. docs/start/try.md states it.
+const idleTimeout = 20 * time.Second
 
 // try lints and drills the clusters of a directory.
 func (r *tryCall) try(ctx context.Context, args []string) (err error) {
-	ctx = httpclient.WithPatience(ctx, patience)
+	ctx = httpclient.WithIdleTimeout(ctx, idleTimeout)
 	if r.Smart() { // the verdicts say the same, and should fit on the screen
 		r.trial.Done = r.Progress
 	}

@@ -10,11 +10,11 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster"
 )
 
-// verifyPatiently compares the objects with the cluster. While they differ, it compares again after each change of
-// one of them, for up to Options.Patience. It returns the last result.
-func verifyPatiently(ctx context.Context, t *target) (*Report, error) {
+// verifyUntilMatch compares the objects with the cluster. While they differ, it compares again after each change of
+// one of them, for up to Options.MatchTimeout. It returns the last result.
+func verifyUntilMatch(ctx context.Context, t *target) (*Report, error) {
 	report, err := verifyOnce(ctx, newVerifier(t.objects, t.Options, t.client))
-	if t.Patience <= 0 || err == nil && report.Clean() {
+	if t.MatchTimeout <= 0 || err == nil && report.Clean() {
 		return report, err
 	}
 	ctx, cancel := context.WithCancel(klog.NewContext(ctx, t.Log.V(1)))
@@ -27,10 +27,10 @@ func verifyPatiently(ctx context.Context, t *target) (*Report, error) {
 	if failure != nil {
 		return report, err
 	}
-	limit := t.Clock.NewTimer(t.Patience)
+	limit := t.Clock.NewTimer(t.MatchTimeout)
 	defer limit.Stop()
 	if now := t.Clock.Now(); t.Tell != nil {
-		t.Tell(Wait{For: "the cluster to match the manifests", Since: now, Until: now.Add(t.Patience)})
+		t.Tell(Wait{For: "the cluster to match the manifests", Since: now, Until: now.Add(t.MatchTimeout)})
 	}
 	for err != nil || !report.Clean() {
 		select {

@@ -17,10 +17,10 @@ var errSilent = errors.New("it does not answer")
 // silentNetwork is the number of silent servers after which the network counts as down, unless one has answered.
 const silentNetwork = 3
 
-type patienceKey struct{}
+type idleKey struct{}
 
-// patience remembers the servers that have timed out.
-type patience struct {
+// idleServers remembers the servers that have timed out.
+type idleServers struct {
 	limit time.Duration
 
 	mu       sync.Mutex
@@ -28,14 +28,14 @@ type patience struct {
 	answered bool
 }
 
-// WithPatience returns a context for a command whose user waits for it. With it, a client of NewClient gives up on a server that
+// WithIdleTimeout returns a context for a command whose user waits for it. With it, a client of NewClient gives up on a server that
 // sends nothing for limit, and does not ask it again. If three servers are silent before any has answered, it asks none.
-func WithPatience(ctx context.Context, limit time.Duration) context.Context {
-	return context.WithValue(ctx, patienceKey{}, &patience{limit: limit, silent: map[string]bool{}})
+func WithIdleTimeout(ctx context.Context, limit time.Duration) context.Context {
+	return context.WithValue(ctx, idleKey{}, &idleServers{limit: limit, silent: map[string]bool{}})
 }
 
 // admit returns an error if a server is not to be asked.
-func (p *patience) admit(server string) error {
+func (p *idleServers) admit(server string) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
@@ -47,16 +47,16 @@ func (p *patience) admit(server string) error {
 	return nil
 }
 
-// patientTransport applies the patience of a request's context, if it has one.
-type patientTransport struct{ *http.Transport }
+// idleTransport applies the idle timeout of a request's context, if it has one.
+type idleTransport struct{ *http.Transport }
 
 // RoundTrip implements http.RoundTripper.
-func (t patientTransport) RoundTrip(request *http.Request) (*http.Response, error) {
-	p, ok := request.Context().Value(patienceKey{}).(*patience)
+func (t idleTransport) RoundTrip(request *http.Request) (*http.Response, error) {
+	p, ok := request.Context().Value(idleKey{}).(*idleServers)
 	if !ok {
 		return t.Transport.RoundTrip(request)
 	}
-	e := &exchange{patience: p, server: HostPort(request.URL)}
+	e := &exchange{idleServers: p, server: HostPort(request.URL)}
 	if err := p.admit(e.server); err != nil {
 		return nil, err
 	}
@@ -79,7 +79,7 @@ func (t patientTransport) RoundTrip(request *http.Request) (*http.Response, erro
 
 // exchange is one request, and the body of its response.
 type exchange struct {
-	*patience
+	*idleServers
 	server string
 	ctx    context.Context //nolint:containedctx // Read has no other way to get it
 	cancel context.CancelCauseFunc

@@ -32,7 +32,7 @@ func behave(address string, conn net.Conn) {
 	_, _ = io.Copy(io.Discard, conn)
 }
 
-func TestPatience(t *testing.T) {
+func TestIdleTimeout(t *testing.T) {
 	for name, test := range map[string]struct {
 		servers       string
 		silent, asked int
@@ -50,7 +50,7 @@ func TestPatience(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				var asked atomic.Int32
 				c := NewClient(Options{})
-				transport := c.HTTPClient.Transport.(patientTransport)
+				transport := c.HTTPClient.Transport.(idleTransport)
 				transport.Proxy = nil
 				transport.DialContext = func(_ context.Context, _, address string) (net.Conn, error) {
 					if asked.Add(1); strings.HasPrefix(address, "drops") {
@@ -61,7 +61,7 @@ func TestPatience(t *testing.T) {
 					go behave(address, theirs)
 					return ours, nil
 				}
-				ctx, began, silent := WithPatience(t.Context(), 20*time.Second), time.Now(), 0
+				ctx, began, silent := WithIdleTimeout(t.Context(), 20*time.Second), time.Now(), 0
 				for server := range strings.FieldsSeq(test.servers) {
 					if err := read(ctx, c, server); errors.Is(err, errSilent) {
 						silent++
