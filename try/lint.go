@@ -350,19 +350,21 @@ func (t *Trial) findSkipped(now checked) {
 	})
 }
 
-// warn prints the first warnings of the renderings, and before them those about what was skipped. The findings have what
-// can keep a cluster from coming up.
+// warn prints the first warnings about what the renderings skipped, and counts the others, unless Explain is set. The
+// findings have what can keep a cluster from coming up.
 func (t *Trial) warn() {
-	const shown = 3
-	warnings := text.Distinct(t.warnings)
-	isSkipped := func(w string) bool { return strings.HasPrefix(w, linter.Skipped) }
-	skipped := slices.DeleteFunc(slices.Clone(warnings), func(w string) bool { return !isSkipped(w) })
-	warnings = append(skipped, slices.DeleteFunc(warnings, isSkipped)...)
-	for _, warning := range warnings[:min(shown, len(warnings))] {
-		t.Say("warning: %s", text.Line(warning, 300))
+	const most = 3
+	shown, hidden := 0, 0
+	for _, warning := range text.Distinct(t.warnings) {
+		if t.Explain || strings.HasPrefix(warning, linter.Skipped) && shown < most {
+			t.Say("warning: %s", text.Line(warning, 2000))
+			shown++
+		} else {
+			hidden++
+		}
 	}
-	if more := len(warnings) - shown; more > 0 {
-		t.Say("%s; refloat lint prints all.", text.Count(more, "more warning"))
+	if hidden > 0 {
+		t.Say("The rendering has %s; --explain prints all.", text.Count(hidden, "minor warning"))
 	}
 }
 

@@ -39,6 +39,8 @@ type Trial struct {
 	Named, Rendered bool
 	// FirstOnly ignores all clusters but the first.
 	FirstOnly bool
+	// Explain prints all warnings of the renderings.
+	Explain bool
 	// Base is a commit, branch or tag whose findings are not new. It is optional.
 	Base string
 	// Options and Namespace, which is for objects that have none, configure the rendering.

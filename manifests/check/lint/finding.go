@@ -144,6 +144,8 @@ func (f Finding) cause() string {
 		cause = f.Subject[strings.LastIndex(f.Subject, " ")+1:] // the row of the table
 	case f.Subject != "" && (f.Unchecked() || f.Rule == "invalid-manifest" || strings.HasPrefix(f.Rule, "missing-")):
 		cause = f.Subject
+	case f.Rule == "quota-needs-resources": // a container often lacks all of them
+		cause = f.Object.String()
 	case f.Rule == "invalid-manifest" && f.Origin.File != "": // a template or a base that is rendered several times
 		cause = f.Origin.String()
 	case f.Rule == manifests.InvalidObject && f.Origin.Line > 0:

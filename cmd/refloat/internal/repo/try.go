@@ -151,7 +151,8 @@ func (o *tryOptions) inWorkDir(ctx context.Context, env cli.Env, do func(context
 		env.Progress("")
 		env.Say(format, args...)
 	}
-	r := &tryCall{tryOptions: o, Env: env, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: say, Progress: env.Progress}}
+	r := &tryCall{tryOptions: o, Env: env}
+	r.trial = try.Trial{Work: work, Base: o.base, Explain: o.explain, Timeout: o.timeout, Say: say, Progress: env.Progress}
 	r.trial.Done = func(step string) { say("%s", step) }
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = cli.WithCode(cli.ExitUnknown, errors.New("interrupted")) // 1 would mean "no"
