@@ -290,7 +290,8 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 		now.Report.Needs = append(now.Report.Needs, lint.Need{What: "Secret " + s + ", as " + repoconfig.File + " says"})
 	}
 	doubted := now.doubtBeside()
-	if slices.ContainsFunc(now.Report.Findings, func(f lint.Finding) bool { return f.Rule == lint.BesideRelease }) {
+	stuck := slices.ContainsFunc(now.Report.Findings, func(f lint.Finding) bool { return f.Rule == lint.BesideRelease })
+	if stuck && len(t.survey.Unread) == 0 { // another tool may install the CRD first
 		now.Gaps = append(now.Gaps, "Flux alone would be stuck")
 	}
 	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -49,6 +50,8 @@ type driver struct {
 	charts *Charts
 	// opened has the values that were decrypted so far.
 	opened *redact.Texts
+	// stripped is true once encrypted values were left out of a file.
+	stripped *atomic.Bool
 	// unknown is flux.Expander.Unknown.
 	unknown map[manifests.ID]bool
 }
@@ -143,7 +146,10 @@ func mayBeDueToVariable(def manifests.Object, err error) bool {
 	if missing, ok := errors.AsType[*render.MissingPathError](err); ok {
 		return envsubst.HasPlaceholder(missing.Path)
 	}
-	return envsubst.HasPlaceholder(def.Object) || helm.Temporary(err) // the address of its source can have one, too
+	if errors.As(err, new(*manifests.FetchError)) { // it names the address, the chart and the version
+		return envsubst.HasPlaceholder(err.Error())
+	}
+	return envsubst.HasPlaceholder(def.Object)
 }
 
 // errPlaceholder is why a definition is skipped that fails with the placeholder of a variable.
@@ -233,7 +239,8 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 		a.skipped = &skippedError{Err: err, OnPurpose: a.skipped.OnPurpose, Cause: a.skipped.Cause} // adds the location
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false, err
-	case len(d.unknown) > 0 && mayBeDueToVariable(def.object, err):
+	case len(d.unknown) > 0 && helm.Temporary(err), // the address of its source can have a placeholder, too
+		(len(d.unknown) > 0 || d.options.Assume) && mayBeDueToVariable(def.object, err):
 		a.skipped = &skippedError{Err: fmt.Errorf("%s: %s %w", a.origin, unitName(id), errPlaceholder)}
 	default:
 		if helm.Temporary(err) {

@@ -263,7 +263,7 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	first := o.Options
 	first.GeneratedNames = true // hooks get a name later; other objects without a name are rejected
 	d := newDriver(snap, o, charts)
-	d.opened = opened
+	d.opened, d.stripped = opened, closed.stripped
 	first.Inflate = d.inflate
 	rendered, err := d.renderReadable(ctx, snap, paths, first, charts)
 	if err != nil {

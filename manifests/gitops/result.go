@@ -100,7 +100,7 @@ func (d *driver) place(objects []manifests.Object, namespaced func(schema.GroupK
 
 // valid returns an error for invalid rules, and for objects that an API server would refuse.
 func (d *driver) valid(objects []manifests.Object) error {
-	if len(d.unknown) > 0 { // a placeholder can stand for a number
+	if len(d.unknown) > 0 || d.options.Assume { // a placeholder can stand for a number
 		objects = slices.DeleteFunc(slices.Clone(objects), func(o manifests.Object) bool { return envsubst.HasPlaceholder(o.Object) })
 	}
 	faults := append(invalidRules(objects), validate.Schemas(manifests.Optional(objects, d.options.Optional), d.options.KubeVersion)...)
@@ -209,6 +209,8 @@ func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
 		switch {
 		case d.options.Assume && d.attempt.leaves() && asksForKind(a.fault):
 			reason = fmt.Errorf("%w; a chart that was not rendered may have that kind", a.fault)
+		case d.options.Assume && d.stripped.Load() && refusesValues(a.fault):
+			reason = fmt.Errorf("%w; the cause may be an encrypted value, which is unknown here", a.fault)
 		case a.fault != nil:
 			reason, leftToTool = d.located(a), false
 		case a.waiting != nil:
@@ -240,6 +242,12 @@ func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
 		skipped = append(skipped, p)
 	}
 	return skipped, d.tolerated(causes(faults))
+}
+
+// refusesValues reports whether a chart has failed, and might render with other values.
+func refusesValues(err error) bool {
+	template, ok := errors.AsType[*helm.TemplateError](err)
+	return ok && !template.Syntax || errors.As(err, new(*helm.ValuesError))
 }
 
 // namesKind matches an API version of a custom kind, or the usual word for its definition.

@@ -183,11 +183,16 @@ func (v values) unreadInput(unit string) (manifests.ID, bool) {
 		inputs := []manifests.ID{definition.ID()}
 		substitutions := nested.Maps(definition.Object, "spec", "postBuild", "substituteFrom")
 		for _, from := range append(substitutions, nested.Maps(definition.Object, "spec", "valuesFrom")...) {
-			inputs = append(inputs, manifests.ID{
+			id := manifests.ID{
 				Kind:      cmp.Or(nested.String(from, "kind"), "ConfigMap"),
 				Namespace: definition.GetNamespace(),
 				Name:      nested.String(from, "name"),
-			})
+			}
+			isValuesFile := definition.GetKind() == "HelmRelease" && from["targetPath"] == nil
+			if _, rendered := v.objects[id]; !rendered && isValuesFile && !nested.Bool(from, "optional") {
+				return id, true
+			}
+			inputs = append(inputs, id)
 		}
 		for _, id := range inputs {
 			if o, ok := v.objects[id]; ok && manifests.HasSOPSData(o.Object) || !ok && slices.Contains(v.opaqueSecrets, id) {

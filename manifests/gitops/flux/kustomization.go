@@ -174,6 +174,9 @@ func (r *reader) variables(p *postBuild, unknown map[manifests.ID]bool) (envsubs
 			return nil, err
 		}
 		for name, value := range data {
+			if r.assume && string(value) == anything { // so that what fails with it is no error
+				value = []byte(envsubst.Placeholder(name))
+			}
 			if err := values.Set(name, string(value)); err != nil {
 				return nil, r.faultf(field, "names %s %s: %w", from.Kind, from.Name, err)
 			}

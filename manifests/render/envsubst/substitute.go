@@ -104,13 +104,18 @@ func Object(u *unstructured.Unstructured, values Values, o Options) error {
 // placeholder begins the value of an unknown variable. Like most values, it is valid in names, hosts and images.
 const placeholder = "unknown-variable-"
 
+// Placeholder returns the value that stands for an unknown variable.
+func Placeholder(name string) string {
+	return placeholder + strings.ToLower(strings.ReplaceAll(name, "_", ""))
+}
+
 var withoutDefault = regexp.MustCompile(`\$\{#?([_[:alpha:]]\w*)(?:[^\w:=-]|:[^=-])`)
 
 // withPlaceholders returns the values, and a placeholder for each other variable that a text needs.
 func withPlaceholders(text string, values Values) Values {
 	all := Values{}
 	for _, m := range withoutDefault.FindAllStringSubmatch(text, -1) {
-		all[m[1]] = placeholder + strings.ToLower(strings.ReplaceAll(m[1], "_", ""))
+		all[m[1]] = Placeholder(m[1])
 	}
 	maps.Copy(all, values)
 	return all
