@@ -114,6 +114,7 @@ func (p Problem) Unchecked() bool { return p.Rule == NotChecked }
 // Scrubbed returns the problem after scrub has masked the secrets in its texts.
 func (p Problem) Scrubbed(scrub func(string) string) Problem {
 	p.File = scrub(p.File)
+	p.Subject = scrub(p.Subject)
 	p.Message = scrub(p.Message)
 	return p
 }

@@ -233,15 +233,27 @@ func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
 		}
 		p := manifests.ProblemAt(manifests.NotChecked, a.origin, reason)
 		p.Object, p.Err = id, manifests.ObstacleOf(cmp.Or(cause, reason)) // the cause itself could quote private values
-		if unfetched, ok := errors.AsType[*manifests.UnfetchedError](reason); ok {
-			p.Subject = unfetched.Server
-		}
+		p.Subject = sharedReason(reason, cause)
 		if onPurpose {
 			p.Rule, p.Subject = "", d.argo.elsewhere[id]
 		}
 		skipped = append(skipped, p)
 	}
 	return skipped, d.tolerated(causes(faults))
+}
+
+// sharedReason returns what is equal for the definitions that are skipped for the same reason; "" if that is unknown.
+func sharedReason(reason, cause error) string {
+	if unfetched, ok := errors.AsType[*manifests.UnfetchedError](reason); ok {
+		return unfetched.Server
+	}
+	if p, ok := errors.AsType[*manifests.Problem](reason); ok && errors.As(reason, new(*notYetError)) {
+		cause = p.Err // it does not name the definition
+	}
+	if cause == nil {
+		return ""
+	}
+	return cause.Error()
 }
 
 // refusesValues reports whether a chart has failed, and might render with other values.

@@ -23,8 +23,7 @@ const BesideRelease = "resource-beside-its-release"
 func unread(c *checker) {
 	for _, u := range c.in.Unread {
 		obstacle := manifests.ObstacleOf(u.Err)
-		_, reason, _ := strings.Cut(u.Message, ": ") // without the name of the definition
-		cause := cmp.Or(sharedCause(obstacle), u.Subject, reason)
+		cause := cmp.Or(sharedCause(obstacle), u.Subject)
 		c.report(c.itemOf(u), finding{rule: u.Rule, subject: cause, fix: uncheckedFix(obstacle), message: u.Message})
 	}
 	for _, it := range c.Items {

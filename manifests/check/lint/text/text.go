@@ -64,8 +64,8 @@ func Brief(w io.Writer, r *lint.Report) (left []lint.Finding, shortened bool) {
 	lines := func(all []lint.Finding, most int) {
 		most = min(most, len(all))
 		for _, f := range all[:most] {
-			if strings.Contains(f.Message, strings.TrimPrefix(f.Object.Namespace+"/"+f.Object.Name, "/")) {
-				f.Object = manifests.ID{} // once is enough
+			if f.Unchecked() || f.Rule == manifests.MissingDefinition || f.Rule == "missing-namespace" {
+				f.Object = manifests.ID{} // the message names it
 			}
 			fmt.Fprintf(w, "%s: %s\n", heading(f), printable(words.Line(sentence(f.Message), 320)))
 		}
