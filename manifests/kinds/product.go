@@ -272,6 +272,7 @@ type Platform struct {
 	AlsoGroups     []string `json:"alsoGroups"`
 	Namespaces     []string `json:"namespaces"`
 	StorageClasses []string `json:"storageClasses"`
+	IngressClasses []string `json:"ingressClasses"`
 }
 
 // PlatformWith returns the name of the first platform that has a name in one of its lists; "" if there is none.

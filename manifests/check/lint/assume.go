@@ -42,7 +42,7 @@ func assume(c *checker) (needs []Need) {
 	if openshift.Declared(c.known) {
 		needs = append(needs, Need{What: "OpenShift"})
 	}
-	c.found = slices.DeleteFunc(c.found, func(f Finding) bool {
+	c.found = slices.DeleteFunc(slices.Clone(c.found), func(f Finding) bool { // groupsOf reads c.found
 		need := cmp.Or(neededKey(c, f), neededByTool(c, f), neededFromPlatform(c, f))
 		if need.What != "" && !slices.Contains(needs, need) {
 			needs = append(needs, need)
@@ -162,6 +162,8 @@ func neededFromPlatform(c *checker, f Finding) Need {
 			return Need{What: id.String(), Object: id}
 		}
 		platform = platformOfClass(id.Name)
+	case "missing-ingress-class":
+		platform = platformOfIngress(f)
 	}
 	if platform == "" {
 		return Need{}
@@ -176,10 +178,19 @@ func groupsOf(c *checker, p kinds.Platform) []string {
 			contains(p.Namespaces, it.ID.Namespace) ||
 			contains(p.StorageClasses, nested.String(it.Spec, "storageClassName"))
 	}
-	if slices.ContainsFunc(c.Items, sign) {
+	usesIngress := func(f Finding) bool { return platformOfIngress(f) == p.Name }
+	if slices.ContainsFunc(c.Items, sign) || slices.ContainsFunc(c.found, usesIngress) {
 		return slices.Concat(p.Groups, p.AlsoGroups)
 	}
 	return p.Groups
+}
+
+// platformOfIngress returns the platform with the IngressClass that a finding misses; "" if an unread chart may have it.
+func platformOfIngress(f Finding) string {
+	if f.Rule != "missing-ingress-class" || f.Excusable {
+		return ""
+	}
+	return kinds.PlatformWith(func(p kinds.Platform) []string { return p.IngressClasses }, f.Missing.Name)
 }
 
 func platformOfClass(name string) string {

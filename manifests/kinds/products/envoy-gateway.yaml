@@ -1,5 +1,11 @@
 name: Envoy Gateway
 source: github.com/envoyproxy/gateway
+controllers:
+  - images: [envoyproxy/gateway]
+    creates:
+      - kind: Secret
+        names: [envoy-gateway]
+        when: spec.template.spec.containers.exists(c, 'certgen' in c.?command.orValue([]) + c.?args.orValue([]))
 kinds:
   - match: [EnvoyProxy.gateway.envoyproxy.io]
     drill:

@@ -5,6 +5,7 @@ platforms:
     groups: [helm.cattle.io, k3s.cattle.io]
     alsoGroups: [traefik.containo.us, traefik.io]
     storageClasses: [local-path]
+    ingressClasses: [traefik]
 kinds:
   - match: [HelmChart.helm.cattle.io]
     package: "{spec.chart}"

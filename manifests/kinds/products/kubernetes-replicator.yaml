@@ -11,6 +11,20 @@ kinds:
         when: annotations[?'replicator.v1.mittwald.de/replicate-to-matching'].hasValue()
         names: ["{metadata.name}"]
         namespaces: ["*"]
+  # These pass the annotations of their template on to their Secret.
+  - match: [Certificate.cert-manager.io, SealedSecret.bitnami.com, ExternalSecret.external-secrets.io]
+    creates:
+      - kind: Secret
+        when: >-
+          [spec.?secretTemplate.annotations, spec.?template.metadata.annotations, spec.?target.template.metadata.annotations].exists(a,
+          a[?'replicator.v1.mittwald.de/replicate-to'].orValue('') != '' ||
+          a[?'replicator.v1.mittwald.de/replicate-to-matching'].hasValue())
+        names: ["{spec.secretName}", "{spec.target.name}", "{metadata.name}"]
+        namespaces:
+          - "{spec.secretTemplate.annotations.replicator.v1.mittwald.de/replicate-to}"
+          - "{spec.template.metadata.annotations.replicator.v1.mittwald.de/replicate-to}"
+          - "{spec.target.template.metadata.annotations.replicator.v1.mittwald.de/replicate-to}"
+          - "*"
 ---
 object:
   apiVersion: v1

@@ -5,6 +5,12 @@ addressAnnotations: [metallb.io/loadBalancerIPs, metallb.universe.tf/loadBalance
 controllers:
   - images: [metallb/controller]
     handles: ["*.metallb.io"]
+    creates:
+      # The key with which the speakers talk to each other.
+      - kind: Secret
+        each: [spec.template.spec.containers.env]
+        when: item.?name.orValue('') == 'METALLB_ML_SECRET_NAME'
+        names: ["{value}"]
 kinds:
   - match: ["*.metallb.io"]
     health: {needsNoStatus: true} # only a pool has one, which counts its addresses
