@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/kinds/tools"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -64,7 +65,7 @@ func (u Unread) Name() string {
 // form alone. remotes are the addresses of the repository.
 //
 // The first rule that finds something applies:
-//  1. A directory that Flux syncs is a cluster.
+//  1. A directory that Flux syncs is a cluster. So is a root beside it that installs Argo CD.
 //  2. The definitions of Flux and Argo CD that no other one deploys are roots, if they lead to parts of this repository.
 //  3. The kustomizations, charts and files that no other part refers to are guessed.
 //
@@ -83,7 +84,7 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 	synced, roots := s.fluxClusters(g), rooted(g.entries())
 	switch {
 	case len(synced) > 0:
-		for _, p := range synced {
+		for _, p := range slices.Concat(synced, g.rootsBeside(synced)) {
 			if Within(p, dir) || Within(dir, p) || !elsewhere(g.from(g.at(p)...)) {
 				survey.Clusters = append(survey.Clusters, Cluster{Name: path.Base(p), Paths: []string{p}})
 			}
@@ -302,7 +303,41 @@ func (s *scanner) fluxClusters(g graph) []string {
 		}
 	}
 	g.addNeighbors(found, g.from(parts...).reaches)
-	return slices.Sorted(maps.Keys(found))
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(found)), func(dir string) bool { return g.onlyRepeats(dir, found) })
+}
+
+// onlyRepeats reports whether a directory has only the files of flux bootstrap, and they sync another of the clusters.
+func (g graph) onlyRepeats(dir string, clusters map[string]bool) bool {
+	repeats := false
+	for _, p := range g.parts {
+		if Within(p.path, path.Join(dir, flux.Bootstrap)) {
+			repeats = repeats || len(p.syncs) == 1 && p.syncs[0] != dir && clusters[p.syncs[0]]
+		} else if Within(p.path, dir) {
+			return false
+		}
+	}
+	return repeats
+}
+
+// rootsBeside returns the kustomizations that install Argo CD with a root, and that Flux does not deploy from the synced
+// directories, as in a migration. Other roots may rely on what Flux installs, so they form no cluster of their own.
+func (g graph) rootsBeside(synced []string) (dirs []string) {
+	var parts []*part
+	for _, dir := range synced {
+		parts = append(parts, g.at(dir)...)
+	}
+	ofFlux := g.from(parts...).reaches
+	for _, p := range g.parts {
+		if !ofFlux[p] && !g.included[p] && installsArgoCD(closure(g.includes, p)) && g.defines(p) {
+			dirs = append(dirs, p.path)
+		}
+	}
+	return dirs
+}
+
+func installsArgoCD(parts map[*part]bool) bool {
+	installs := func(p *part) bool { return slices.ContainsFunc(p.includes, argoInstallation.MatchString) }
+	return slices.ContainsFunc(slices.Collect(maps.Keys(parts)), installs)
 }
 
 // addNeighbors adds the directories beside those of clusters that have definitions which are not among the known parts.
@@ -334,9 +369,7 @@ func rooted(entries []*entry) []*entry {
 			return root.form == plainFile && e.form == plainFile && path.Dir(e.path) == path.Dir(root.path)
 		}
 		e.beside = !e.root
-		installs := func(p *part) bool { return slices.ContainsFunc(p.includes, argoInstallation.MatchString) }
-		return !e.root && !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path) &&
-			!slices.ContainsFunc(slices.Collect(maps.Keys(e.reaches)), installs)
+		return !e.root && !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path) && !installsArgoCD(e.reaches)
 	})
 }
 
