@@ -139,7 +139,11 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 		*e.outline = outlineOf(r.def, chart)
 		return &Expansion{}, nil
 	}
-	return r.release(spec, request, chart)
+	x, err := r.release(spec, request, chart)
+	if err == nil && !r.serverSide(spec.Install) {
+		e.dropUnknownFields(x)
+	}
+	return x, err
 }
 
 // unrendered converts the error of a chart.
@@ -255,6 +259,17 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 		x.Implied = []manifests.Object{r.namespace(request.Namespace)}
 	}
 	return x, nil
+}
+
+// dropUnknownFields does what the API server does when Helm creates built-in kinds without server-side apply.
+func (e *Expander) dropUnknownFields(x *Expansion) {
+	for i, o := range x.Objects {
+		o.Unstructured = o.DeepCopy()
+		if e.retype(o) {
+			x.Objects[i] = o
+			x.Warnings = append(x.Warnings, manifests.Warningf("%s: the API server drops the unknown fields of %s", o.Origin, o.ID()))
+		}
+	}
 }
 
 // drifting excludes what Flux does not correct on the cluster: the fields that the release lists,
