@@ -116,7 +116,8 @@ func (m *merger) again(first, second claim, kept *manifests.Object) error {
 		// A definition keeps the content that was expanded.
 		isDefinition := m.tools.tool(second.id.GroupKind()) != nil
 		expanded := m.cluster.state.objects[second.id].object.Unstructured == second.object.Unstructured
-		if second.unit != nil && (!isDefinition || expanded) {
+		unread := manifests.HasSOPSData(first.object.Object) // it stays, so that the missing key is reported
+		if second.unit != nil && !unread && (!isDefinition || expanded) {
 			takeSecond()
 		}
 		m.warn(differs + ": in Flux the last one wins; keep one")
