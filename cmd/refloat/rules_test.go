@@ -32,6 +32,7 @@ var borrowedInputs = []struct{ archive, rules, lint, try string }{
 	{"cases/reports/nodes-come-later", "order-deadlock", "--path state", "--path state"},
 	{"cases/reports/policy-beside-its-chart", "resource-beside-its-release", "--path clusters/prod", ""},
 	{"cases/try/remembered-and-explained", "not-checked not-deployed", "", ""},
+	{"cases/strangers/empty-kustomization", "empty-kustomization", "", ""},
 	{"cases/try/root-application-without-recurse", "empty-root", "", ""},
 	{"retired/images", "source-gone source-ending source-outdated retired-operator-api", "--path apps", "--path apps"},
 }

@@ -89,6 +89,11 @@
   title: A NetworkPolicy blocks DNS
   why: It works on clusters that do not enforce policies. On a new cluster that does, the pods cannot resolve names.
   fix: Allow egress to port 53, UDP and TCP.
+- id: empty-kustomization
+  severity: warning
+  title: A Kustomization of Flux deploys nothing
+  why: If it had manifests before and does not prune, the running cluster still has their objects.
+  fix: None if it is meant to be empty. Otherwise correct spec.path, or list the manifests in its kustomization.
 - id: empty-root
   severity: error
   title: A root Application deploys nothing

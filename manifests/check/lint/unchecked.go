@@ -63,6 +63,8 @@ func emptyDefinitions(c *checker) {
 		case it.Is(index.ApplicationSet):
 			c.report(it, finding{rule: manifests.NotChecked, subject: "no Application", message: "{} generates no Application",
 				fix: "Check its generators. If one selects clusters, pass their Secrets with --bootstrap-file."})
+		case it.Is(index.FluxKustomization): // Flux reads all directories below the path, so nothing is left out
+			c.report(it, finding{rule: "empty-kustomization", message: "{} has no manifests"})
 		default:
 			c.report(it, finding{rule: manifests.NotChecked, subject: "no objects", message: "{} has no manifests",
 				fix: "Check its path. If it is meant to be empty, ignore this finding in .refloat.yaml."})
