@@ -23,8 +23,9 @@ type Backup struct {
 	Latest bool `json:"latest"`
 	// Exclusive is why the data can be restored only after its cluster is gone, and so never in a drill.
 	Exclusive string `json:"exclusive"`
-	// Reads are further variables.
-	Reads Reads `json:"reads"`
+	// Reads are further variables. Each lists the live objects of a kind, such as "example.com/v1 Backup", in
+	// the namespace of the source.
+	Reads map[string]string `json:"reads"`
 	// Protects is a condition for the claim of a volume to be in the backups.
 	Protects Value `json:"protects"`
 	// Scratch are patterns for the names of claims that a source owns and that have no data of their own.
@@ -83,24 +84,10 @@ var builtInVariables = []string{
 	"namespaces", "name", "keep", "point", "item",
 }
 
-// Reads are variables of expressions. Each lists the live objects of a kind, such as "example.com/v1 Backup", in
-// the namespace of the source.
-type Reads map[string]string
-
-// Kind returns the kind that a variable lists.
-func (r Reads) Kind(variable string) schema.GroupVersionKind {
-	version, kind, _ := strings.Cut(r[variable], " ")
+// Read returns the kind that a variable of Reads lists.
+func (b *Backup) Read(variable string) schema.GroupVersionKind {
+	version, kind, _ := strings.Cut(b.Reads[variable], " ")
 	return schema.FromAPIVersionAndKind(version, kind)
-}
-
-// validate checks the variables, and the values that can use them and those that are built in.
-func (r Reads) validate(field string, builtIn []string, values ...Value) error {
-	for name := range r {
-		if kind := r.Kind(name); kind.Version == "" || kind.Kind == "" || slices.Contains(builtIn, name) {
-			return fmt.Errorf("%s.reads.%s needs a name of its own and a value such as \"example.com/v1 Backup\"", field, name)
-		}
-	}
-	return validValues(values, slices.AppendSeq(slices.Clone(builtIn), maps.Keys(r)))
 }
 
 // IsScratch reports whether a claim that a source owns is only a cache or a temporary copy. b may be nil.
@@ -115,6 +102,11 @@ func (b *Backup) validate() error {
 	if len(b.BackUp) == 0 || len(b.Restore) == 0 || !b.Points.Given() || !b.Restored.Given() || !b.Protects.Given() {
 		return errors.New("backup needs protects, backUp, points, restore and restored")
 	}
+	for name := range b.Reads {
+		if kind := b.Read(name); kind.Version == "" || kind.Kind == "" || slices.Contains(builtInVariables, name) {
+			return fmt.Errorf("backup.reads.%s needs a name of its own and a value such as \"example.com/v1 Backup\"", name)
+		}
+	}
 	values := []Value{b.When, b.Protects, b.Unready, b.Store, b.Address, b.Points, b.Restored, b.Newest, b.Standby}
 	for _, a := range slices.Concat(b.BackUp, b.Open, b.Restore, b.Promote) {
 		writes := []Value{a.Create, a.Delete, a.Apply, a.Patch, a.Pause}
@@ -124,5 +116,5 @@ func (b *Backup) validate() error {
 			return errors.New("backup: an action needs one of create, delete, apply, patch and pause, or until with for, or both")
 		}
 	}
-	return b.Reads.validate("backup", builtInVariables, values...)
+	return validValues(values, slices.AppendSeq(slices.Clone(builtInVariables), maps.Keys(b.Reads)))
 }

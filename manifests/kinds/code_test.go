@@ -26,6 +26,7 @@ var algorithms = map[string][]string{
 	"openshift.io":               ofOpenShift,
 	"operatorframework.io":       ofOpenShift,
 	"operators.coreos.com":       ofOpenShift,
+	"velero.io":                  {"manifests/apply/restore.go"},
 	"volsync.backube":            {"manifests/drill/needs.go"},
 }
 

@@ -15,17 +15,6 @@ type Restore struct {
 	Except     Path `json:"except"`
 	// Mapping is the path of a map from these to the namespaces in which they are restored.
 	Mapping Path `json:"mapping"`
-	// Unready is a text that says why an object must not be created yet, because its backup is not known. It is
-	// empty if it can. Its variables are source, which is the manifest, and those of Reads.
-	Unready Value `json:"unready"`
-	Reads   Reads `json:"reads"`
-}
-
-func (r *Restore) validate() error {
-	if r == nil {
-		return nil
-	}
-	return r.Reads.validate("restore", []string{"source"}, r.Unready)
 }
 
 // Fills reports whether an object restores into a namespace.

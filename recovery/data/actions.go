@@ -45,7 +45,7 @@ func newTask(s *source, name string, keys []string, volumes []*volume) task {
 func (t task) variables(v *view) map[string]any {
 	queries := map[string]query{"live": named(t.Unstructured), "claims": {kind: claimKind}, "pods": {kind: podKind, labels: keys.LabelData}}
 	for name := range t.tool.Reads {
-		queries[name] = query{kind: t.tool.Reads.Kind(name), namespace: t.GetNamespace()}
+		queries[name] = query{kind: t.tool.Read(name), namespace: t.GetNamespace()}
 	}
 	variables := maps.Clone(t.given)
 	for name, q := range queries {

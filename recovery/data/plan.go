@@ -148,7 +148,7 @@ func (p *Plan) inGit(s *source) map[string]any {
 // read returns the manifests for a variable of kinds.Backup.Reads.
 func (p *Plan) read(s *source, variable string) (found []*unstructured.Unstructured) {
 	for _, u := range p.objects {
-		if u.GroupVersionKind().GroupKind() == s.tool.Reads.Kind(variable).GroupKind() &&
+		if u.GroupVersionKind().GroupKind() == s.tool.Read(variable).GroupKind() &&
 			cmp.Or(s.GetNamespace(), u.GetNamespace()) == u.GetNamespace() {
 			found = append(found, u)
 		}

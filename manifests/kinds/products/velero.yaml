@@ -1,6 +1,7 @@
 name: Velero
 ran: 1.18.3
 source: github.com/vmware-tanzu/velero 1.18.3
+# manifests/apply/restore.go waits for the backup that a Restore in the repository uses.
 restoreLabels: [velero.io/restore-name]
 controllers:
   - images: [velero, velero-plugin-*]
@@ -238,27 +239,7 @@ kinds:
       why: it could write to the backup storage of the real cluster
   # A restore must be complete, because objects that are applied later can write to the data.
   - match: [Restore.velero.io]
-    restore:
-      namespaces: spec.includedNamespaces
-      except: spec.excludedNamespaces
-      mapping: spec.namespaceMapping
-      reads: {locations: velero.io/v1 BackupStorageLocation, backups: velero.io/v1 Backup}
-      # Velero never looks at a failed Restore again. A user can ask by name for a backup that lacks some objects.
-      # The backups of a schedule appear in no order, so all locations must have been read, except those that never are.
-      unready: >-
-        ${cel.bind(name, source.?spec.backupName.orValue(''), cel.bind(schedule, source.?spec.scheduleName.orValue(''),
-            cel.bind(unread, locations.filter(l, l.?status.lastSyncedTime.orValue('') in ['', null] &&
-                !l.?spec.backupSyncPeriod.orValue('').matches('^0$|^([0.]+[a-z]+)+$')),
-              name != '' && backups.exists(b,
-                b.metadata.name == name && b.?status.phase.orValue('') in ['Completed', 'PartiallyFailed']) ? '' :
-              size(unread) > 0 && unread[0].?status.phase.orValue('') == 'Unavailable' ?
-                'storage location ' + unread[0].metadata.name + ' is unavailable: ' + unread[0].status.?message.orValue('') :
-              size(unread) > 0 ? 'Velero has not read storage location ' + unread[0].metadata.name + ' yet' :
-              name != '' ? 'no completed backup ' + name + ' found' :
-              schedule == '' ? 'it names no backup; set spec.backupName or spec.scheduleName' :
-              backups.exists(b, b.metadata.?labels['velero.io/schedule-name'].orValue('') == schedule &&
-                b.?status.phase.orValue('') == 'Completed') ? '' :
-              'no completed backup of schedule ' + schedule + ' found')))}
+    restore: {namespaces: spec.includedNamespaces, except: spec.excludedNamespaces, mapping: spec.namespaceMapping}
     health:
       withoutStatus: Velero has not started the restore yet
       rules:
