@@ -24,6 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // TestFailures separates faults of a plan from errors that only prevented a check.
@@ -129,7 +130,7 @@ func TestFindings(t *testing.T) {
 		for i := range errs {
 			report.Findings = append(report.Findings, lint.Finding{Severity: lint.Error, Message: fmt.Sprint("error ", i+1)})
 		}
-		return lintFindings(report)
+		return lintFindings(report, point.Entry{})
 	}
 	drilled := func(maxAge, ago time.Duration) []Finding {
 		plan := &v1beta1.RecoveryPlan{}

@@ -8,7 +8,9 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
@@ -38,22 +40,47 @@ func passesLint(ctx context.Context, s *Subject) []Finding {
 		return failure(err)
 	}
 	s.linted = report
-	return append(staleTable(report), lintFindings(report, s.lastRebuild(ctx, report))...)
+	return append(staleTable(report), lintFindings(report, s.evidence(ctx, report))...)
 }
 
-// lastRebuild returns the recovery point of the last verified rebuild. It is zero if there is none, or if the report has no
-// error that it could disprove.
-func (s *Subject) lastRebuild(ctx context.Context, report *lint.Report) point.Entry {
-	if len(report.Disproved(false)) == 0 || !asksStore(s) {
+// evidence returns the recovery point of the last verified rebuild, if what that run has disproved still holds. Otherwise it
+// returns zero, also if that is unknown.
+func (s *Subject) evidence(ctx context.Context, report *lint.Report) point.Entry {
+	if len(report.Disproved(false)) == 0 || s.Manifests == nil || !asksStore(s) {
 		return point.Entry{}
 	}
 	entries, _ := s.points(ctx)
-	for _, e := range entries {
-		if e.Rank == v1beta1.RankRebuilt {
-			return e
+	at := slices.IndexFunc(entries, func(e point.Entry) bool { return e.Rank == v1beta1.RankRebuilt })
+	known, err := s.record(ctx)
+	if at < 0 || err != nil {
+		return point.Entry{}
+	}
+	rebuilt := entries[at]
+	sameCluster := rebuilt.ClusterDigest == s.Manifests.Rendered.ClusterPathDigest // an add-on can have what seems to be missing
+	failedSince := known.FailedCommit != nil && known.FailedCommit.FinishedAt.After(rebuilt.Time)
+	if !sameCluster || failedSince || s.repairedByHand(ctx, report, rebuilt.Disproved) {
+		return point.Entry{}
+	}
+	return rebuilt
+}
+
+// repairedByHand reports whether a user may have given the living cluster an object that a disproved error misses.
+func (s *Subject) repairedByHand(ctx context.Context, report *lint.Report, disproved []string) bool {
+	var missing []manifests.ID
+	for _, f := range report.Findings {
+		if slices.Contains(disproved, f.Claim) && f.Missing != (manifests.ID{}) {
+			missing = append(missing, f.Missing)
 		}
 	}
-	return point.Entry{}
+	if len(missing) == 0 {
+		return false
+	}
+	living, err := s.lossOfPlan(ctx, s.plan, s.Manifests)
+	if err != nil {
+		return !errors.Is(err, ErrNothingToLose)
+	}
+	byHand := func(lost loss.Item) bool { return lost.By.Person && slices.Contains(missing, lost.ID) }
+	return living.LeftOut > 0 || slices.ContainsFunc(living.Lost, byHand)
 }
 
 // lintFindings returns a blocker for each of the first errors, and one warning for all warnings. An error that the last

@@ -1,13 +1,16 @@
 package controller
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -75,4 +78,42 @@ func TestSimulatedPodsDisproveNothing(t *testing.T) {
 	w := linting(t, map[string]string{})
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 	w.failsWith(w.start("night", v1beta1.OperationTeardown, nil), v1beta1.ReasonUnrecoverable, "invalid-image")
+}
+
+func TestEvidenceAgainstAnErrorEnds(t *testing.T) {
+	lost := func(person bool) func(*storing) {
+		return func(w *storing) {
+			secret := loss.Item{ID: manifests.ID{Kind: "Secret", Namespace: "default", Name: "login"}, Class: loss.Lost, Excuse: "disposable"}
+			secret.By.Person = person
+			w.engine.loss = &loss.Preview{Lost: []loss.Item{secret}}
+		}
+	}
+	for name, c := range map[string]struct {
+		change func(*storing)
+		blocks bool
+	}{
+		"a program has created the Secret": {lost(false), false},
+		"a user has created the Secret":    {lost(true), true},
+		"the cluster cannot be read":       {func(w *storing) { w.engine.lossErr = errors.New("no answer") }, true},
+		"the cluster gets other manifests": {func(w *storing) {
+			w.repo.Commit(map[string]string{"capi/more.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: add-on}\n"})
+		}, true},
+		"a later rebuild has failed": {func(w *storing) {
+			w.pushCrash()
+			w.failsWith(w.start("second", v1beta1.OperationRebuild, nil), v1beta1.ReasonNotApplied)
+			w.repo.Commit(map[string]string{"state/more.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other, namespace: default}\n"})
+		}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := linting(t, map[string]string{})
+			w.repo.Commit(map[string]string{"state/pod.yaml": "apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: default}\n" +
+				"spec: {containers: [{name: main, image: web, envFrom: [{secretRef: {name: login}}]}]}\n"})
+			w.store.RunContainers()
+			w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+			c.change(w)
+			if blockers := fmt.Sprint(w.checked("plan").Blocking()); strings.Contains(blockers, "missing-secret") != c.blocks {
+				t.Errorf("the blockers are %s", blockers)
+			}
+		})
+	}
 }

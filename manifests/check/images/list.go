@@ -188,10 +188,6 @@ func (v values) unreadInput(unit string) (manifests.ID, bool) {
 				Namespace: definition.GetNamespace(),
 				Name:      nested.String(from, "name"),
 			}
-			isValuesFile := definition.GetKind() == "HelmRelease" && from["targetPath"] == nil
-			if _, rendered := v.objects[id]; !rendered && isValuesFile && !nested.Bool(from, "optional") {
-				return id, true
-			}
 			inputs = append(inputs, id)
 		}
 		for _, id := range inputs {

@@ -2,13 +2,14 @@ package lint
 
 import (
 	"encoding/json"
+	"path"
 	"slices"
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/images"
-	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // whyNotNeeded returns why a cluster comes up although an object does not start; "" if it does not. A run does not wait
@@ -20,15 +21,33 @@ func whyNotNeeded(it *item) string {
 	return images.Dispensable(it.Object)
 }
 
-// mayChangePods returns a caveat for the refusal of a pod if a policy could change the pod first; otherwise "".
-func mayChangePods(c *checker) string {
-	for _, it := range c.Items {
-		mutates := func(at kinds.Path) bool { return len(at.Maps(it.Raw)) > 0 }
-		if it.ID.Kind == "MutatingAdmissionPolicy" || slices.ContainsFunc(it.Facts().Mutations, mutates) {
-			return it.ID.String() + " may change the pods first"
+// mayChangePods returns a caveat for the refusal of a workload's pods if a policy could change them first; otherwise "".
+func mayChangePods(c *checker, w *workload) string {
+	kindsOfPods := []string{"*", "Pod", "pods", w.ID.Kind, c.Resource(w.ID.GroupKind())}
+	for _, policy := range c.Items {
+		inScope := policy.ID.Namespace == "" || policy.ID.Namespace == w.ID.Namespace
+		if inScope && text.Overlap(mutatedKinds(policy), kindsOfPods) {
+			return policy.ID.String() + " may change the pods first"
 		}
 	}
 	return ""
+}
+
+// mutatedKinds returns the kinds or resources that a policy admits, if it changes any objects.
+func mutatedKinds(policy *item) (names []string) {
+	admits, mutations := policy.Facts().Admits, policy.Facts().Mutations
+	if policy.ID.Kind == "MutatingAdmissionPolicy" {
+		admits, mutations = []kinds.Path{"spec.matchConstraints.resourceRules.resources"}, []kinds.Path{"spec.mutations"}
+	}
+	if !slices.ContainsFunc(mutations, func(at kinds.Path) bool { return len(at.Maps(policy.Raw)) > 0 }) {
+		return nil
+	}
+	for _, at := range admits {
+		for _, name := range at.Strings(policy.Raw) {
+			names = append(names, path.Base(name)) // as in apps/v1/Deployment
+		}
+	}
+	return names
 }
 
 // claimOf returns Finding.Claim.
@@ -46,12 +65,22 @@ func claimOf(c *checker, f Finding) string {
 		}
 		parts = append(parts, it.Raw)
 	}
+	// Lint does not know what has made the error false. It can be any program, or a custom resource that one acts on.
+	for _, it := range c.Items {
+		custom := builtin.Lookup(it.ID.GroupKind()) == nil
+		switch {
+		case custom && it.ID.Namespace == f.Object.Namespace:
+			parts = append(parts, it.Raw)
+		case custom, plainPods(it):
+			parts = append(parts, it.ID)
+		}
+	}
 	encoded, _ := json.Marshal(parts) // the objects were decoded from JSON
 	return text.Digest(encoded)
 }
 
-// passes reports whether an object has passed a step in every rebuild that succeeds. The health of other kinds does not
-// show that they found what they refer to.
+// passes reports whether an object has passed a step in every rebuild that succeeds. Other kinds can be healthy without having
+// started, such as a DaemonSet that has no node.
 func passes(it *item, step Step) bool {
 	rules := it.EffectiveRules()
 	if it.NeverWritten() || rules.Optional {
@@ -60,8 +89,8 @@ func passes(it *item, step Step) bool {
 	if step == Apply {
 		return true
 	}
-	showsHealth := plainPods(it) || it.Is(index.Claim) || it.Is(index.APIService)
-	return showsHealth && !rules.NotAwaited && images.Dispensable(it.Object) == ""
+	startsPods := plainPods(it) && it.ID.Kind != "DaemonSet"
+	return startsPods && !rules.NotAwaited && images.Dispensable(it.Object) == ""
 }
 
 // Disproved returns the claims that a verified rebuild of the manifests shows to be false. On a simulated cluster, pods

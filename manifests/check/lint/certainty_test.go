@@ -78,11 +78,14 @@ func TestAPolicyMayMakeAPodAcceptable(t *testing.T) {
 	const (
 		quota  = `{apiVersion: v1, kind: ResourceQuota, metadata: {name: all, namespace: default}, spec: {hard: {requests.cpu: "4"}}}`
 		pod    = `{apiVersion: v1, kind: Pod, metadata: {name: web, namespace: default}, spec: {containers: [{name: main, image: web}]}}`
-		policy = `{apiVersion: kyverno.io/v1, kind: ClusterPolicy, metadata: {name: requests}, spec: {rules: [{mutate: {targets: []}}]}}`
+		policy = `{apiVersion: kyverno.io/v1, kind: ClusterPolicy, metadata: {name: requests}, 
+  spec: {rules: [{match: {resources: {kinds: [Pod]}}, mutate: {targets: []}}]}}`
 	)
 	for document, want := range map[string]string{
 		policy: "warning quota-needs-resources Pod default/web",
-		strings.Replace(policy, "mutate", "validate", 1): "error quota-needs-resources Pod default/web",
+		strings.Replace(policy, "mutate", "validate", 1):                                                        "error quota-needs-resources Pod default/web",
+		strings.Replace(policy, "[Pod]", "[Ingress]", 1):                                                        "error quota-needs-resources Pod default/web",
+		strings.Replace(policy, "ClusterPolicy, metadata: {", "Policy, metadata: {namespace: kube-system, ", 1): "error quota-needs-resources Pod default/web",
 	} {
 		if got := ids(t, lint.Input{Objects: parsed(t, quota, pod, document)}); !slices.Contains(got, want) {
 			t.Errorf("got %q, want %s", got, want)
@@ -95,6 +98,7 @@ func TestAnAssumedReleaseCausesNoError(t *testing.T) {
   spec: {containers: [{name: main, image: web}], volumes: [{name: site, gitRepo: {repository: "https://git.example.com/site"}}]}}`)
 	same(t, ids(t, lint.Input{Objects: objects}), "warning removed-field Pod default/web")
 	same(t, ids(t, lint.Input{Objects: objects, Release: "1.36"}), "error removed-field Pod default/web")
+	same(t, ids(t, lint.Input{Objects: objects, Planned: true}), "error removed-field Pod default/web")
 }
 
 func TestDisproved(t *testing.T) {
@@ -112,6 +116,7 @@ func TestDisproved(t *testing.T) {
 	}{
 		"a Deployment has started":            {parsed(t, deployment), 1, 0},
 		"an object was accepted":              {parsed(t, homeless), 1, 1},
+		"a DaemonSet may have no node":        {parsed(t, strings.Replace(deployment, "Deployment", "DaemonSet", 1)), 0, 0},
 		"a CronJob has not run":               {parsed(t, cronJob), 0, 0},
 		"an optional object may have failed":  {optional, 0, 0},
 		"the garbage collector may act later": {parsed(t, strings.Replace(homeless, "shop", "default, ownerReferences: [{uid: a}]", 1)), 0, 0},
@@ -127,6 +132,7 @@ func TestDisproved(t *testing.T) {
 	same(t, claims(lint.Input{Objects: parsed(t, other, deployment)}, false), first...)
 	for change, in := range map[string]lint.Input{
 		"image":   {Objects: parsed(t, strings.Replace(deployment, "web:1", "web:2", 1))},
+		"program": {Objects: parsed(t, deployment, `{apiVersion: v1, kind: Pod, metadata: {name: maker, namespace: kube-system}}`)},
 		"release": {Objects: parsed(t, deployment), Release: "1.35"},
 		"plan":    {Objects: parsed(t, deployment), Restored: true},
 	} {

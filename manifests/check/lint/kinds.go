@@ -143,7 +143,7 @@ func removedVersion(c *checker, it *item, r removals.Row) finding {
 	}
 	if c.release >= minor(r.In) {
 		subject := fmt.Sprintf("apiVersion %s of {}", it.GVK.GroupVersion())
-		f := finding{rule: "removed-api", fix: fix, caveat: assumedRelease(c, minor(r.In))}
+		f := finding{rule: "removed-api", fix: fix, caveat: releaseCaveat(c, minor(r.In))}
 		return removedIn(c.release, minor(r.In), f, subject, "removed")
 	}
 	return finding{rule: "deprecated-api", fix: fix, message: fmt.Sprintf("apiVersion %s of {} will be removed in Kubernetes %s",

@@ -2,6 +2,7 @@ package lint
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/redact"
 )
@@ -69,6 +71,17 @@ type Input struct {
 	Kept []manifests.ID
 }
 
+// forImages also counts the values that a chart was rendered without as opaque.
+func (in Input) forImages() images.Input {
+	opaque := slices.Clone(in.OpaqueSecrets)
+	for _, f := range in.Faults {
+		if f.Unchecked() && f.Object.GroupKind() == index.HelmRelease {
+			opaque = append(opaque, f.Missing)
+		}
+	}
+	return images.Input{Objects: in.Objects, Units: in.Units, OpaqueSecrets: opaque}
+}
+
 // checks run in this order. Only expiring depends on another one: it reads what sealedSecrets opened.
 var checks = []func(*checker){
 	fileFaults, unread, emptyDefinitions, duplicates,
@@ -93,7 +106,7 @@ func Run(in Input) (*Report, error) {
 		return nil, err
 	}
 	c := &checker{state: newState(in), private: in.Private, in: in, release: release}
-	c.imageUses = images.List(images.Input{Objects: in.Objects, Units: in.Units, OpaqueSecrets: in.OpaqueSecrets})
+	c.imageUses = images.List(in.forImages())
 	for _, check := range checks {
 		check(c)
 	}

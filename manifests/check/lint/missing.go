@@ -189,7 +189,7 @@ func missingKeys(c *checker) {
 			continue
 		}
 		if !slices.Contains(dataKeys(target), r.key) {
-			f := finding{rule: "missing-key", subject: r.to.String() + " " + r.key, by: c.unreadBases(),
+			f := finding{rule: "missing-key", subject: r.to.String() + " " + r.key, missing: r.to, by: c.unreadBases(),
 				message: fmt.Sprintf("%s key %s of %s (%s), which has no such key", r.how, r.key, target.ID, target.Origin)}
 			if r.guessed {
 				f.severity = Warning

@@ -38,7 +38,7 @@ func podSecurity(c *checker) {
 				continue // OpenShift completes the security context first
 			}
 			if detail := refusal(evaluator, w, api.LevelVersion{Level: level, Version: version}); detail != "" {
-				c.report(w.Item, finding{rule: "pod-security-refuses", subject: string(level), caveat: mayChangePods(c),
+				c.report(w.Item, finding{rule: "pod-security-refuses", subject: string(level), caveat: mayChangePods(c, w),
 					message: fmt.Sprintf("pods of %s are refused by level %s of %s (%s): %s", w.ID, level, ns.ID, ns.Origin, detail)})
 			}
 		}

@@ -113,7 +113,7 @@ func sumQuota(c *checker, it *item, name, part, res string, most resource.Quanti
 	for _, w := range c.inNamespace[it.ID.Namespace] {
 		pod, silent := podAsks(w, part, res, defaults)
 		if silent != "" {
-			c.report(w.Item, finding{rule: "quota-needs-resources", subject: name, caveat: mayChangePods(c),
+			c.report(w.Item, finding{rule: "quota-needs-resources", subject: name, caveat: mayChangePods(c, w),
 				message: fmt.Sprintf("%s of %s has no %s of %s, which %s (%s) requires", silent, w.ID, part, res, it.ID, it.Origin)})
 		}
 		for range min(replicas(w), 10_000) {
@@ -206,7 +206,7 @@ func withinRange(c *checker, it *item, limit map[string]any, w *workload, x cont
 				q, given := quantity(nested.Map(x.raw, "resources", part)[res])
 				outside := bound == "max" && q.Cmp(most) > 0 || bound == "min" && q.Cmp(most) < 0
 				if given && outside && (bound != "min" || part != "limits") {
-					c.report(w.Item, finding{rule: "limit-range-refuses", subject: x.name + " " + part + "." + res, caveat: mayChangePods(c),
+					c.report(w.Item, finding{rule: "limit-range-refuses", subject: x.name + " " + part + "." + res, caveat: mayChangePods(c, w),
 						message: fmt.Sprintf("%s has %s of %s %s, and %s (%s) has the %s %s",
 							x.name, part, res, q.String(), it.ID, it.Origin, bound, most.String())})
 				}

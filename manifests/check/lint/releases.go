@@ -30,9 +30,12 @@ func removedIn(release, in minor, f finding, what, how string) finding {
 	return f
 }
 
-// assumedRelease returns a caveat if the release of the new cluster is unknown, and a supported one precedes a removal.
-func assumedRelease(c *checker, removal minor) string {
-	if c.in.Release != "" || removal <= builtin.Oldest || removal > c.release {
+// releaseAssumed reports whether the user can name the release, and has not. A plan without one gets the newest of its provider.
+func releaseAssumed(c *checker) bool { return c.in.Release == "" && !c.in.Planned }
+
+// releaseCaveat returns a caveat if the release of the new cluster is unknown, and a supported one precedes a removal.
+func releaseCaveat(c *checker, removal minor) string {
+	if !releaseAssumed(c) || removal <= builtin.Oldest || removal > c.release {
 		return ""
 	}
 	return fmt.Sprintf("Refloat assumes Kubernetes %s, because --kubernetes-version is not set", c.release)
@@ -113,7 +116,7 @@ func removedVolume(c *checker, it *item, source string, caveat func() string) {
 			in = minor(lock.In)
 		}
 	}
-	f.caveat = cmp.Or(f.caveat, assumedRelease(c, in))
+	f.caveat = cmp.Or(f.caveat, releaseCaveat(c, in))
 	c.report(it, removedIn(c.release, in, f, "volume type "+source+" of {}", how))
 }
 

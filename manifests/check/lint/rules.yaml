@@ -10,7 +10,6 @@
   why: The running cluster has the backend. On a new one the API stays unavailable, and namespaces cannot be deleted.
   fix: Add the Service and its workload, or remove the APIService.
   basis: &absent Nothing that was rendered has it or may create it, and no unread chart or source could.
-  failsAt: start
 - id: certificate-expiry
   severity: error
   title: A certificate has expired or expires within 30 days
@@ -212,7 +211,6 @@
     Add the CustomResourceDefinition, or the path that has it. If something else installs it, use --known-kind or spec.knownKinds of a
     RecoveryPlan.
   basis: *absent
-  failsAt: apply
 - id: missing-dependency
   severity: error
   title: A declared dependency does not exist
@@ -308,7 +306,6 @@
   why: The running cluster has the volume. On a new one the claim and its pods stay pending.
   fix: Add the PersistentVolume to the repository, or fix the claim.
   basis: *absent
-  failsAt: start
 - id: names-old-cluster
   severity: error
   title: A manifest has a UID or an address that only the present cluster has
@@ -361,7 +358,6 @@
   why: The running cluster already has the object. On a new one neither of them gets ready.
   fix: Move the dependency to an earlier wave or unit.
   basis: The manifests declare the wait, and the workload cannot start without the object.
-  failsAt: start
 - id: order-fault
   severity: error
   title: The objects cannot be ordered
@@ -470,7 +466,6 @@
   why: The running cluster has the dependency from the last sync. On a new one the wave never becomes healthy.
   fix: Put the dependency into the same or an earlier wave.
   basis: The manifests declare both waves, and the pods cannot start without the object.
-  failsAt: start
 - id: trusts-old-cluster
   severity: warning
   title: A service outside trusts the keys of the present cluster

@@ -15,7 +15,7 @@ import (
 
 // invalidObjects reports Input.Invalid. Without keys, a rendering lacks the values that are encrypted or in a Secret.
 func invalidObjects(c *checker) {
-	unreadInput := images.UnreadInputs(images.Input{Objects: c.in.Objects, Units: c.in.Units, OpaqueSecrets: c.in.OpaqueSecrets})
+	unreadInput := images.UnreadInputs(c.in.forImages())
 	for _, p := range c.in.Invalid {
 		refused := func(f manifests.Problem) bool { return f.Rule == "" && f.Object == p.Object && f.Origin == p.Origin }
 		if slices.ContainsFunc(c.in.Faults, refused) {
@@ -26,7 +26,8 @@ func invalidObjects(c *checker) {
 			f.caveat = "the cause may be a secret value, which is unknown here"
 		}
 		it := c.itemOf(p)
-		if it.ID.Kind == "HorizontalPodAutoscaler" && it.Spec["minReplicas"] == int64(0) {
+		scalesToZero := it.Spec["minReplicas"] == int64(0) && nested.Int(it.Spec, 0, "maxReplicas") > 0
+		if it.ID.Kind == "HorizontalPodAutoscaler" && scalesToZero && releaseAssumed(c) {
 			f.caveat = "the feature gate HPAScaleToZero allows 0, and is on from Kubernetes 1.37"
 		}
 		c.report(it, f)

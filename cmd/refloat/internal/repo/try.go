@@ -288,7 +288,10 @@ func (r *tryCall) prepare() (err error) {
 	r.trial.Paths, r.trial.Values, r.trial.Namespace = r.lint.paths, r.values, cmp.Or(r.lint.state.namespace, "default")
 	r.trial.Sandbox = try.Sandbox{Containers: r.containers != nil, Egress: r.nodes.Egress, Placeholders: len(r.lint.secrets) > 0}
 	r.trial.Options, err = r.lint.expandOptions(r.Env)
-	r.trial.Linter = linter.Linter{Release: version, Now: time.Now(), ImageMirrors: r.nodes.Mirrors}
+	r.trial.Linter = linter.Linter{Now: time.Now(), ImageMirrors: r.nodes.Mirrors}
+	if r.version != assets.AnyVersion { // otherwise it is that of the sandbox, which says nothing about the user's clusters
+		r.trial.Linter.Release = version
+	}
 	return err
 }
 
