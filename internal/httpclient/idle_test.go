@@ -25,7 +25,7 @@ func behave(address string, conn net.Conn) {
 		_, _ = io.WriteString(conn, head+"a")
 	case strings.HasPrefix(address, "slow"):
 		for _, part := range []string{head, "a", "b", "c"} {
-			time.Sleep(15 * time.Second)
+			time.Sleep(15 * time.Second) //nolint:forbidigo // the clock is that of synctest
 			_, _ = io.WriteString(conn, part)
 		}
 	}
@@ -36,7 +36,7 @@ func TestIdleTimeout(t *testing.T) {
 	for name, test := range map[string]struct {
 		servers       string
 		silent, asked int
-		seconds       time.Duration
+		seconds       float64
 	}{
 		"no headers":             {"mute mute mute", 3, 1, 20},
 		"half a body":            {"stalls stalls", 2, 1, 20},
@@ -54,7 +54,7 @@ func TestIdleTimeout(t *testing.T) {
 				transport.Proxy = nil
 				transport.DialContext = func(_ context.Context, _, address string) (net.Conn, error) {
 					if asked.Add(1); strings.HasPrefix(address, "drops") {
-						time.Sleep(ConnectTimeout)
+						time.Sleep(ConnectTimeout) //nolint:forbidigo // the clock is that of synctest
 						return nil, &net.OpError{Op: "dial", Err: context.DeadlineExceeded}
 					}
 					ours, theirs := net.Pipe()
@@ -69,7 +69,7 @@ func TestIdleTimeout(t *testing.T) {
 						t.Errorf("%s: %v", server, err)
 					}
 				}
-				if took := time.Since(began); silent != test.silent || int(asked.Load()) != test.asked || took != test.seconds*time.Second {
+				if took := time.Since(began); silent != test.silent || int(asked.Load()) != test.asked || took.Seconds() != test.seconds {
 					t.Errorf("%d silent, %d asked, in %s", silent, asked.Load(), took)
 				}
 			})
