@@ -328,17 +328,14 @@ func (g graph) rootsBeside(synced []string) (dirs []string) {
 	}
 	ofFlux := g.from(parts...).reaches
 	for _, p := range g.parts {
-		if !ofFlux[p] && !g.included[p] && installsArgoCD(closure(g.includes, p)) && g.defines(p) {
+		if !ofFlux[p] && installsArgoCD(p) && g.defines(p) {
 			dirs = append(dirs, p.path)
 		}
 	}
 	return dirs
 }
 
-func installsArgoCD(parts map[*part]bool) bool {
-	installs := func(p *part) bool { return slices.ContainsFunc(p.includes, argoInstallation.MatchString) }
-	return slices.ContainsFunc(slices.Collect(maps.Keys(parts)), installs)
-}
+func installsArgoCD(p *part) bool { return slices.ContainsFunc(p.includes, argoInstallation.MatchString) }
 
 // addNeighbors adds the directories beside those of clusters that have definitions which are not among the known parts.
 func (g graph) addNeighbors(found map[string]bool, known map[*part]bool) {
@@ -369,7 +366,8 @@ func rooted(entries []*entry) []*entry {
 			return root.form == plainFile && e.form == plainFile && path.Dir(e.path) == path.Dir(root.path)
 		}
 		e.beside = !e.root
-		return !e.root && !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path) && !installsArgoCD(e.reaches)
+		return !e.root && !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path) &&
+			!slices.ContainsFunc(slices.Collect(maps.Keys(e.reaches)), installsArgoCD)
 	})
 }
 
