@@ -2,11 +2,9 @@ package lint
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -17,10 +15,6 @@ import (
 func invalidObjects(c *checker) {
 	unreadInput := images.UnreadInputs(c.in.forImages())
 	for _, p := range c.in.Invalid {
-		refused := func(f manifests.Problem) bool { return f.Rule == "" && f.Object == p.Object && f.Origin == p.Origin }
-		if slices.ContainsFunc(c.in.Faults, refused) {
-			continue // a field that is unknown or has the wrong type often causes this too
-		}
 		f := finding{rule: p.Rule, severity: p.Severity, message: strings.ReplaceAll(p.Message, "{}", "{ }")}
 		if _, unread := unreadInput(p.Origin.Unit); unread || c.in.Stripped {
 			f.caveat = "the cause may be a secret value, which is unknown here"

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 
@@ -43,7 +44,13 @@ func Offline(ctx context.Context, objects []manifests.Object, o Options) ([]mani
 	err := cmp.Or(group.Wait(), ctx.Err())
 	var problems []manifests.Problem
 	for i, v := range verdicts {
-		if v == (verdict{}) || len(Schemas(objects[i:i+1], o.Release)) > 0 {
+		if v == (verdict{}) {
+			continue
+		}
+		definitions := slices.DeleteFunc(slices.Clone(objects), func(crd manifests.Object) bool {
+			return crd.GroupKind() != index.CRD || manifests.ReadCRD(crd.Object).Kind != objects[i].GroupKind()
+		})
+		if len(Schemas(append(definitions, objects[i]), o.Release)) > 0 {
 			continue
 		}
 		p := manifests.Problem{Rule: manifests.InvalidObject, Severity: manifests.Error, Object: objects[i].ID(), Origin: objects[i].Origin}
