@@ -42,8 +42,9 @@ func assume(c *checker) (needs []Need) {
 	if openshift.Declared(c.known) {
 		needs = append(needs, Need{What: "OpenShift"})
 	}
+	own := unlistedSource(c)
 	c.found = slices.DeleteFunc(slices.Clone(c.found), func(f Finding) bool { // groupsOf reads c.found
-		need := cmp.Or(neededKey(c, f), neededByTool(c, f), neededFromPlatform(c, f))
+		need := cmp.Or(neededKey(c, f), neededSource(c, f, own), neededByTool(c, f), neededFromPlatform(c, f))
 		if need.What != "" && !slices.Contains(needs, need) {
 			needs = append(needs, need)
 		}
@@ -97,12 +98,36 @@ func neededByTool(c *checker, f Finding) Need {
 		return object(id, "for "+toolIn(c, id.Name))
 	case f.Rule == "missing-service-account" && toolAccount.MatchString(id.Name) && toolIn(c, id.Namespace) != "":
 		return object(id, "which comes with "+toolIn(c, id.Namespace))
-	case f.Rule == "missing-source" && id.Kind == "GitRepository" && c.expanded[f.Object]:
-		return object(id, "from which Flux reads this repository")
 	case f.Rule == "missing-secret" && readsRoot(c, id):
 		return object(id, "with which Flux reads this repository")
 	}
 	return Need{}
+}
+
+// neededSource covers the source of this repository, if the installer of Flux creates it.
+func neededSource(c *checker, f Finding, own manifests.ID) Need {
+	if f.Rule == "missing-source" && f.Missing == own && c.expanded[f.Object] {
+		return object(own, "from which Flux reads this repository")
+	}
+	return Need{}
+}
+
+// unlistedSource returns the GitRepository that is not in Git and is taken for this repository; zero if there is none. Flux is
+// installed with one source, so any other may be a typo. It is that of flux bootstrap, or else the one that is named most.
+func unlistedSource(c *checker) (own manifests.ID) {
+	uses := map[manifests.ID]int{}
+	for _, r := range c.refs {
+		if r.to.Kind != "GitRepository" || !c.expanded[r.from.ID] || c.present(r.to) {
+			continue
+		}
+		if r.to.Name == flux.Bootstrap {
+			return r.to
+		}
+		if uses[r.to]++; uses[r.to] > uses[own] {
+			own = r.to
+		}
+	}
+	return own
 }
 
 // toolIn returns the tool whose own namespace this is, or "".
