@@ -294,6 +294,10 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	if stuck && len(t.survey.Unread) == 0 { // another tool may install the CRD first
 		now.Gaps = append(now.Gaps, "Flux alone would be stuck")
 	}
+	tolerated := func(f lint.Finding) bool { return f.Rule == manifests.DuplicateObject && f.Severity != lint.Error }
+	if slices.ContainsFunc(now.Report.Findings, tolerated) {
+		now.Gaps = append(now.Gaps, "of two definitions of an object, only one was checked")
+	}
 	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)
 	c.Ignored = append(c.Ignored, t.ignoredFiles()...)
 	c.target, c.read, c.Left = now.target, now.read, now.left

@@ -124,7 +124,8 @@ func (m *merger) again(first, second claim, kept *manifests.Object) error {
 	case first.ofArgoCD() && second.ofArgoCD():
 		m.warn(differs + ": Refloat applies the first, and in Argo CD the last sync wins; keep one")
 	case m.assume: // such as an installation of Argo CD that its own Application replaces
-		m.warn(differs + ": a run refuses that; keep one")
+		m.warnings = append(m.warnings, manifests.Problemf(manifests.DuplicateObject, second.object.Origin,
+			"%s: only the first was checked, and a rebuild by Refloat refuses both", differs))
 	default:
 		return fmt.Errorf("%s: %s: keep one", second.object.Origin, differs)
 	}

@@ -44,6 +44,9 @@ func fileFaults(c *checker) {
 		}
 		out.Missing = f.Missing
 		out.chart = errors.Is(f.Err, errChartSkipped)
+		if errors.Is(f.Err, errTolerated) {
+			out.Severity = Warning
+		}
 		switch {
 		case name == manifests.MissingDependency && slices.ContainsFunc(c.Items, func(it *item) bool {
 			return it.Origin.File == f.File && len(fluxDependencies(it)) > 0

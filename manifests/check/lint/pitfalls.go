@@ -9,6 +9,9 @@ import (
 // errChartSkipped tells a skipped chart from other parts that were not checked.
 var errChartSkipped = errors.New("a chart was skipped")
 
+// errTolerated marks a duplicate that the rendering went on with. The cluster may come up with either definition.
+var errTolerated = errors.New("the first definition was taken")
+
 // Pitfalls splits the warnings of a rendering into those that name a rule and the rest.
 // If the rendering was offline, that is why it skipped a chart.
 func Pitfalls(warnings []manifests.Problem, offline bool) (faults []manifests.Problem, rest []string) {
@@ -22,6 +25,9 @@ func Pitfalls(warnings []manifests.Problem, offline bool) (faults []manifests.Pr
 			if offline {
 				w.Err = errors.Join(w.Err, manifests.Offline)
 			}
+		}
+		if w.Rule == manifests.DuplicateObject {
+			w.Err = errTolerated
 		}
 		faults = append(faults, w)
 	}
