@@ -64,7 +64,7 @@ func (c *Charts) takeConditions() (all []condition) {
 func newCharts(o Options, screen *screening) *Charts {
 	c := &Charts{options: o, given: map[releaseKey]FrozenRelease{}, frozen: map[releaseKey]FrozenRelease{}, ofPaths: map[string]Handover{}}
 	c.resolver = source.NewResolver(o.Sources, source.Policy{
-		Offline: o.Offline, Lenient: o.Mode.skips(), Outsider: o.Assume, Inputs: o.Inputs, Allow: screen.check,
+		Offline: o.Offline, Lenient: o.Mode.skips(), Assume: o.Assume, Inputs: o.Inputs, Allow: screen.check,
 	})
 	for _, f := range o.Frozen {
 		c.given[f.key()] = f

@@ -262,15 +262,19 @@ func refusesValues(err error) bool {
 	return ok && !template.Syntax || errors.As(err, new(*helm.ValuesError))
 }
 
-// namesKind matches an API version of a custom kind, or the usual word for its definition.
-var namesKind = regexp.MustCompile(`\w\.\w+/v\d|\bCRDs?\b`)
+var (
+	// namesKind matches an API version of a custom kind, or the usual word for its definition.
+	namesKind = regexp.MustCompile(`\w\.\w+/v\d|\bCRDs?\b`)
+	// saysAbsent matches the usual words for something that the cluster lacks.
+	saysAbsent = regexp.MustCompile(`(?i)\b(no|install(ed)?|missing|found|find|exists?|present|detected|(un)?available|require[sd]?|needs?)\b`)
+)
 
 // asksForKind reports whether a chart has refused to render because the cluster lacks a kind.
 //
 // Foreign text: only the message of the template tells.
 func asksForKind(err error) bool {
 	template, ok := errors.AsType[*helm.TemplateError](err)
-	return ok && !template.Syntax && namesKind.MatchString(template.Message)
+	return ok && !template.Syntax && namesKind.MatchString(template.Message) && saysAbsent.MatchString(template.Message)
 }
 
 // final reports whether the definition fails for every caller, and not only because the network or

@@ -30,7 +30,7 @@ func (r *Resolver) failed(ctx context.Context, request string, err error, denied
 	case denied && needsToken(provider): // the cause is not wrapped, so that there is no retry
 		err = &manifests.SkippedError{Err: fmt.Errorf("needs a %.60s token that only the tool on the cluster gets, which is %w: %s",
 			provider, manifests.Unsupported, err.Error())}
-	case r.policy.Lenient && (denied || errors.Is(err, manifests.ErrTemporary)), r.policy.Outsider && refused:
+	case r.policy.Lenient && (denied || errors.Is(err, manifests.ErrTemporary)), r.policy.Assume && refused:
 		skipped := &manifests.UnfetchedError{Message: "is skipped: " + err.Error()}
 		if refused {
 			skipped.Server = serverOf(unreachable.URL)

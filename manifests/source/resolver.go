@@ -41,8 +41,8 @@ type Options struct {
 type Policy struct {
 	// Offline skips every chart. Lenient skips the sources that cannot be read here, instead of returning their error.
 	Offline, Lenient bool
-	// Outsider also skips the charts that this machine is not allowed to read. The cluster may have credentials or a CA for them.
-	Outsider bool
+	// Assume also skips the charts that this machine is not allowed to read. The cluster may have credentials or a CA for them.
+	Assume bool
 	// Inputs records what is fetched, or replays it; it may be nil.
 	Inputs *inputs.Set
 	// Allow returns an error if an address must not be asked. more are the other texts of the request.
