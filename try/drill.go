@@ -11,8 +11,10 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -32,6 +34,8 @@ type drillRun struct {
 	trial   *Trial
 	plan    *v1beta1.RecoveryPlan
 	options gitops.Options
+	// guessed are the objects with a placeholder for a variable. They may fail, because it can be invalid in its field.
+	guessed []manifests.Pattern
 	planes  Planes
 	// ranges are those for Services.
 	ranges []string
@@ -105,24 +109,25 @@ func (d *drillRun) phase(ctx context.Context, name v1beta1.Phase, do step) {
 	}
 }
 
+// render uses the options of lint, also those that a plan cannot have, so that the drill applies what lint has checked.
 func (d *drillRun) render(ctx context.Context) (message string, err error) {
 	o := engine.Options{
 		Partial: true, Offline: d.options.Offline, AllowRemoteBases: d.options.AllowRemoteBases,
-		ChartCacheDir: d.options.Sources.ChartCacheDir,
+		ChartCacheDir: d.options.Sources.ChartCacheDir, Assume: d.options.Assume,
 	}
 	if d.trial.base != nil {
 		o.Trusted = append([]string{}, d.trial.Trusted...) // nil would trust every source
 	}
 	d.engine = engine.New(o)
 	request := engine.RequestFor(d.plan.Spec, d.plan.Namespace, d.plan.Name, "", engine.Access{})
-	request.Mirrors = d.options.Sources.Mirrors
+	request.Mirrors, request.ArgoCD, request.Optional = d.options.Sources.Mirrors, d.options.ArgoCD, d.guessed
 	for _, s := range d.options.BootstrapSecrets {
-		if s.Kind == "Secret" { // a plan has no bootstrap ConfigMaps
+		if s.Kind == "Secret" { // a ConfigMap is only for the rendering
 			secret := secretOf(s)
 			s.Data = secret.Data
-			request.BootstrapSecrets = append(request.BootstrapSecrets, s)
 			d.secrets = append(d.secrets, engine.BootstrapSecret{Namespace: s.Namespace, Secret: secret})
 		}
+		request.BootstrapSecrets = append(request.BootstrapSecrets, s)
 	}
 	if request.Drill, err = engine.DrillOptions(d.plan.Spec.Drill); err != nil {
 		return "", err
@@ -177,4 +182,14 @@ func (d *drillRun) showProgress(p engine.ApplyProgress) {
 		line += ", waiting for " + p.Waiting
 	}
 	d.trial.Progress(redact.Printable(line))
+}
+
+// withPlaceholders selects the objects that have the placeholder of an unknown variable.
+func withPlaceholders(objects []manifests.Object) (all []manifests.Pattern) {
+	for _, o := range objects {
+		if id := o.ID(); envsubst.HasPlaceholder(o.Object) {
+			all = append(all, manifests.Pattern{Group: id.Group, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name})
+		}
+	}
+	return all
 }

@@ -207,6 +207,24 @@ func (c *Cluster) addSkipped(unread []manifests.Problem) {
 	}
 }
 
+// addGuessed records the objects with a placeholder that have failed in a drill.
+func (c *Cluster) addGuessed(r *report.Report, guessed []manifests.Pattern) {
+	n := 0
+	for _, wave := range r.Waves {
+		for _, o := range wave.Objects {
+			isIt := func(p manifests.Pattern) bool { return manifests.ID(p).String() == o.ID }
+			if o.Failed && slices.ContainsFunc(guessed, isIt) {
+				c.Add(lint.DrillFailed, lint.Warning, manifests.ParseOrigin(o.Origin),
+					o.ID+" has failed: "+o.Message+". A placeholder for a variable may be the reason; pass the values with --bootstrap-file")
+				n++
+			}
+		}
+	}
+	if n > 0 {
+		c.Gaps = append(c.Gaps, text.Count(n, "object")+" failed with placeholders for variables")
+	}
+}
+
 // Undrilled records why the sandbox gave no answer.
 func (c *Cluster) Undrilled(reason string) {
 	c.Verdict = Unknown

@@ -231,6 +231,7 @@ func (t *Trial) drill(ctx context.Context, planes Planes, c *Cluster, version st
 	c.Sandbox = t.Sandbox
 	c.Sandbox.Services = servicesOf(t.drills[c].Objects)
 	run := &drillRun{trial: t, plan: plan, options: t.drills[c].Options, planes: planes, ranges: c.Sandbox.Services.Ranges}
+	run.guessed = withPlaceholders(t.drills[c].Objects)
 	c.DrillReport = run.run(ctx)
 	if err := cmp.Or(context.Cause(ctx), planes.Remove(ctx, plan.Name)); err != nil {
 		return err
@@ -238,6 +239,7 @@ func (t *Trial) drill(ctx context.Context, planes Planes, c *Cluster, version st
 	c.Sandbox.Keyless = c.keyless() &&
 		slices.ContainsFunc(t.drills[c].Objects, func(o manifests.Object) bool { return render.Sealed(o.Object) })
 	c.Sandbox.Placeholders = c.Sandbox.Placeholders || c.Sandbox.Keyless || len(t.config.Assume.Secrets) > 0
+	c.addGuessed(c.DrillReport, run.guessed)
 	c.Drilled(c.DrillReport, version, omitted)
 	t.done(marks[c.Verdict], "Drill", began, c.Name())
 	return nil

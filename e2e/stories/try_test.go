@@ -16,7 +16,7 @@ import (
 
 // TestTry runs refloat try in a folder of a repository with two uncommitted clusters. One has the
 // example, a chart that cannot be fetched, a pod for a node pool, and a Kustomization that needs a ConfigMap
-// which only lint has. The other has an object that only an API server refuses.
+// from --bootstrap-file. The other has an object that only an API server refuses.
 func TestTry(t *testing.T) {
 	parallel(t)
 	repo := newRepository(t, map[string]string{"notes/README.md": "Nothing is deployed from here.\n"})
@@ -76,7 +76,7 @@ spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, n
 	if bad := result.Clusters[0]; bad.Verdict != "no" || len(bad.Findings) != 1 || bad.Findings[0].Rule != "drill-failed" || !strings.Contains(bad.Findings[0].Message, "65535") {
 		t.Errorf("the cluster with an invalid port: %+v\n%s", bad, &stderr)
 	}
-	if good := result.Clusters[1]; good.Verdict != "yes" || len(good.Gaps) != 2 || good.Gaps[1] != "the drill skipped 1 source" || good.Drill.Matched < 12 {
+	if good := result.Clusters[1]; good.Verdict != "yes" || len(good.Gaps) != 1 || good.Drill.Matched < 12 {
 		t.Errorf("the cluster with the example: %+v\n%s", good, &stderr)
 	}
 	if _, err := os.Stat(filepath.Join(reports, "drill-good.html")); err != nil {
@@ -128,5 +128,54 @@ spec: {containers: [{name: main, image: "web:1", envFrom: [{secretRef: {name: lo
 		if !bytes.Contains(out, []byte(want)) || cmd.ProcessState.ExitCode() != 3 {
 			t.Fatalf("%s, want %q in:\n%s", cmd.ProcessState, want, out)
 		}
+	}
+}
+
+// TestTryDrillsWhatLintChecked drills what lint reads only with its assumptions. The counts show which objects
+// the drill has applied; it adds two of its own.
+func TestTryDrillsWhatLintChecked(t *testing.T) {
+	parallel(t)
+	application := func(name, destination string) string {
+		return `{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: ` + name + `, namespace: argocd}, spec: {
+  project: default, source: {repoURL: "https://git.example.com/fleet", path: ` + name + `}, destination: {namespace: default, ` + destination + `}}}`
+	}
+	settings := func(name, value string) string {
+		return `{apiVersion: v1, kind: ConfigMap, metadata: {name: ` + name + `, namespace: default}, data: {a: "` + value + `"}}`
+	}
+	const kustomization = `{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: apps, namespace: flux-system},
+  spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, name: fleet}`
+	for name, c := range map[string]struct {
+		files map[string]string
+		code  int
+		want  []string
+	}{
+		"spoke": {map[string]string{
+			"root/hub.yaml": application("hub", `server: "https://kubernetes.default.svc"`), "root/prod.yaml": application("prod", "name: prod"),
+			"hub/a.yaml": settings("a", "hub"), "hub/b.yaml": settings("b", "hub"), "hub/c.yaml": settings("c", "hub"),
+			"prod/a.yaml": settings("a", "prod"), "prod/d.yaml": settings("d", "prod"),
+		}, 0, []string{"5 objects verified", "4 objects verified"}},
+		"source that is not in Git": {map[string]string{
+			"root/apps.yaml": kustomization + "}}", "apps/a.yaml": settings("a", "a"), "apps/b.yaml": settings("b", "b"),
+		}, 0, []string{"4 objects verified"}},
+		"placeholder that is invalid": {map[string]string{
+			"root/apps.yaml": kustomization + ", postBuild: {substituteFrom: [{kind: Secret, name: vars}]}}}",
+			"root/vars.yaml": `{apiVersion: external-secrets.io/v1, kind: ExternalSecret, metadata: {name: vars, namespace: flux-system}}`,
+			"apps/a.yaml":    settings("a", "${COLOR}"),
+			"apps/dns.yaml":  `{apiVersion: v1, kind: Service, metadata: {name: dns, namespace: default}, spec: {clusterIP: "${DNS}", ports: [{port: 53}]}}`,
+		}, 3, []string{"yes, but", "1 object failed with placeholders for variables"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			work, err := os.MkdirTemp(box.home, "try")
+			check(t, err)
+			cmd := exec.CommandContext(t.Context(), box.refloat, "try", newRepository(t, c.files).dir, "--path", "root", "--offline",
+				"--known-kind", "external-secrets.io/ExternalSecret", "--kubernetes-version", "1.36", "--timeout", "10m", "--report-dir", t.TempDir())
+			cmd.Env = append(os.Environ(), "TMPDIR="+work)
+			out, _ := cmd.CombinedOutput()
+			for _, want := range c.want {
+				if !bytes.Contains(out, []byte(want)) || cmd.ProcessState.ExitCode() != c.code {
+					t.Fatalf("%s, want %q in:\n%s", cmd.ProcessState, want, out)
+				}
+			}
+		})
 	}
 }

@@ -120,11 +120,14 @@ func (d *driver) expandAll(ctx context.Context) error {
 // hide all units. With Options.Assume, it does so for all missing variables and values, and for the source of this
 // repository. It reports whether there are new ones.
 func (d *driver) giveUpOnVariables() bool {
+	if !d.lint && !d.options.Assume {
+		return false
+	}
 	before := len(d.unknown)
 	made := sync.OnceValue(func() *generated.Index { return generated.Of(d.state.all(), nil) })
 	for id, a := range d.attempt {
 		t, byFlux := d.tools.tool(id.GroupKind()).(fluxTool)
-		if !d.lint || !byFlux || a.waiting == nil {
+		if !byFlux || a.waiting == nil {
 			continue
 		}
 		if source, found := t.UnlistedSource(d.state.objects[id].object, d.state); found && d.options.Assume {
@@ -142,7 +145,13 @@ func (d *driver) giveUpOnVariables() bool {
 }
 
 // mayBeDueToVariable reports whether a placeholder can be the reason why a definition fails.
-func mayBeDueToVariable(def manifests.Object, err error) bool {
+func (d *driver) mayBeDueToVariable(def manifests.Object, err error) bool {
+	if len(d.unknown) == 0 && !d.options.Assume {
+		return false
+	}
+	if len(d.unknown) > 0 && helm.Temporary(err) { // the address of its source can have a placeholder, too
+		return true
+	}
 	if missing, ok := errors.AsType[*render.MissingPathError](err); ok {
 		return envsubst.HasPlaceholder(missing.Path)
 	}
@@ -239,8 +248,7 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 		a.skipped = &skippedError{Err: err, OnPurpose: a.skipped.OnPurpose, Cause: a.skipped.Cause} // adds the location
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false, err
-	case len(d.unknown) > 0 && helm.Temporary(err), // the address of its source can have a placeholder, too
-		(len(d.unknown) > 0 || d.options.Assume) && mayBeDueToVariable(def.object, err):
+	case d.mayBeDueToVariable(def.object, err):
 		a.skipped = &skippedError{Err: fmt.Errorf("%s: %s %w", a.origin, unitName(id), errPlaceholder)}
 	default:
 		if helm.Temporary(err) {

@@ -63,9 +63,9 @@ type Options struct {
 	// DetectOpenShift adds the kinds of OpenShift to KnownKinds if the manifests need it. It is for
 	// callers without a plan: a guess must not allow the deletion of a cluster.
 	DetectOpenShift bool
-	// Assume lets mode Lint read on where only the real cluster has the answer: it takes Flux or Argo CD for granted, checks
-	// no signatures, asks for charts without credentials, and uses placeholders for values. It is for refloat try, whose
-	// answer deletes nothing.
+	// Assume reads on where only the real cluster has the answer: it takes Flux or Argo CD for granted, checks no
+	// signatures, asks for charts without credentials, and uses placeholders for values. It is for the lint and the drill of
+	// refloat try, whose answer deletes nothing.
 	Assume bool
 	// PathValues are the values files for state paths that are charts, relative to the root of the repository. The
 	// keys are the paths as passed to Expand.

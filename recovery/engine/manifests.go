@@ -50,8 +50,10 @@ type Options struct {
 	Partial, Offline bool
 	// Trusted is as in gitops.Screen, which applies with Partial.
 	Trusted []string
-	Clock   clock.WithTicker
-	Log     logr.Logger
+	// Assume is as in gitops.Options. It applies with Partial.
+	Assume bool
+	Clock  clock.WithTicker
+	Log    logr.Logger
 
 	rehearsed *validate.Memory
 }
@@ -270,6 +272,7 @@ func (o Options) ExpandOptions(request RenderRequest, kubernetes string) gitops.
 		Optional:         request.Optional,
 		ArgoCD:           request.ArgoCD,
 		KnownKinds:       request.KnownKinds,
+		Assume:           o.Partial && o.Assume,
 	}
 }
 
