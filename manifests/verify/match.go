@@ -2,6 +2,7 @@ package verify
 
 import (
 	"context"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 	"k8s.io/klog/v2"
@@ -9,6 +10,9 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 )
+
+// compareDelay is the time between comparisons if no event can be expected.
+const compareDelay = 2 * time.Second
 
 // verifyUntilMatch compares the objects with the cluster. While they differ, it compares again after each change of
 // one of them, for up to Options.MatchTimeout. It returns the last result.
@@ -23,26 +27,37 @@ func verifyUntilMatch(ctx context.Context, t *target) (*Report, error) {
 		cancel()
 		_ = group.Wait() // the errors are caused by the canceled context
 	}()
-	changed, failure := t.changes(ctx, group)
-	if failure != nil {
-		return report, err
-	}
-	limit := t.Clock.NewTimer(t.MatchTimeout)
-	defer limit.Stop()
+	changed, _ := t.changes(ctx, group) // without watches, the timers cause the comparisons
 	if now := t.Clock.Now(); t.Tell != nil {
 		t.Tell(Wait{For: "the cluster to match the manifests", Since: now, Until: now.Add(t.MatchTimeout)})
 	}
-	for err != nil || !report.Clean() {
+	compare := func() (*Report, error) { return verifyOnce(ctx, newVerifier(t.objects, t.Options, t.client)) }
+	return t.compareAgain(ctx, compare, changed, err)
+}
+
+// compareAgain compares until the result is clean, and a last time at the limit, because not every difference ends with
+// an event. err is that of the comparison before. changed is nil if nothing is watched.
+func (o Options) compareAgain(ctx context.Context, compare func() (*Report, error), changed <-chan struct{}, err error) (*Report, error) {
+	limit := o.Clock.NewTimer(o.MatchTimeout)
+	defer limit.Stop()
+	for {
+		var retry <-chan time.Time
+		if err != nil || changed == nil {
+			retry = o.Clock.After(compareDelay)
+		}
 		select {
 		case <-changed:
-			report, err = verifyOnce(ctx, newVerifier(t.objects, t.Options, t.client))
+		case <-retry:
 		case <-limit.C():
-			return report, err
+			return compare()
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)
 		}
+		var report *Report
+		if report, err = compare(); err == nil && report.Clean() {
+			return report, nil
+		}
 	}
-	return report, nil
 }
 
 // changes watches the rendered objects until ctx ends. The start of each watch counts as a change, so none is missed.
