@@ -146,11 +146,19 @@ func (t *Trial) stopped(c checked) []manifests.Problem {
 		inChart := func(p string) bool {
 			return len(c.target.Values[p]) == 0 && entry.Within(f.Origin.File, p) && chart.IsChart(t.current.FS, p)
 		}
-		if f.Severity == lint.Error && strings.HasPrefix(f.Rule, "invalid-") && slices.ContainsFunc(c.target.Guessed, inChart) {
+		invalid := f.Severity == lint.Error && strings.HasPrefix(f.Rule, "invalid-") && !c.unfetched(f.Origin)
+		if invalid && slices.ContainsFunc(c.target.Guessed, inChart) {
 			return []manifests.Problem{{Origin: f.Origin, Message: f.Message}}
 		}
 	}
 	return nil
+}
+
+// unfetched reports whether a definition has failed at a download. The chart that has the definition did render.
+func (c checked) unfetched(at manifests.Origin) bool {
+	return c.Expanded != nil && slices.ContainsFunc(c.Expanded.Faults, func(f manifests.Problem) bool {
+		return f.Origin == at && errors.As(f.Err, new(*manifests.FetchError))
+	})
 }
 
 // awaitsValues reports whether a path is a guessed chart that has empty values for its installer to set. A root hands
@@ -297,6 +305,10 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	tolerated := func(f lint.Finding) bool { return f.Rule == manifests.DuplicateObject && f.Severity != lint.Error }
 	if slices.ContainsFunc(now.Report.Findings, tolerated) {
 		now.Gaps = append(now.Gaps, "of two definitions of an object, only one was checked")
+	}
+	lacksProject := func(f lint.Finding) bool { return f.Missing.GroupKind() == index.AppProject && !f.Excusable }
+	if slices.ContainsFunc(now.Report.Findings, lacksProject) {
+		now.Gaps = append(now.Gaps, "Argo CD needs an AppProject that is not in the repository")
 	}
 	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)
 	c.Ignored = append(c.Ignored, t.ignoredFiles()...)

@@ -200,6 +200,10 @@ func (r *argoRenderer) opened(name string, text []byte) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the values file %s %w", name, err)
 	}
+	if r.options.Mode == Lint { // Closed has removed the values, but a chart may render a Secret only if they are set
+		plain, _, err = placeholders{}.File(name, text)
+		return plain, err
+	}
 	r.redact = append(r.redact, redact.In(plain)...)
 	return plain, nil
 }

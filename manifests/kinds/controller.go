@@ -30,6 +30,8 @@ type Controller struct {
 	InstallsCRDs []string `json:"installsCRDs"`
 	// Creates are the objects that it creates when it starts.
 	Creates []Creation `json:"creates"`
+	// CreatesNoOthers is true if it creates no other Secrets and ConfigMaps for the pods of manifests, although it has the right.
+	CreatesNoOthers bool `json:"createsNoOthers"`
 	// NeedsAtStart is a feature that it enables only if a CRD exists when it starts.
 	NeedsAtStart *Feature `json:"needsAtStart"`
 

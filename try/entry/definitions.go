@@ -112,6 +112,8 @@ var (
 	// writesDefinitions matches a template that writes Applications or Kustomizations, and Argo CD's chart for that.
 	writesDefinitions = regexp.MustCompile(`(?m)^kind: *["']?Application(Set)?\b|` +
 		`^apiVersion: *["']?kustomize\.toolkit\.fluxcd\.io/|name: *argocd-apps\s`)
+	// printedPath matches the format from which a template makes a path.
+	printedPath = regexp.MustCompile(`(?m)^[ -]*path:.*printf +"([\w.-]+/[^"]*)"`)
 	// lastKey matches the last key of a value that a template uses.
 	lastKey   = regexp.MustCompile(`\.(\w+)[\s)|}]`)
 	pathField = regexp.MustCompile(`(?m)^[ -]*path: *["']?([^"'#\n]+)`)
@@ -144,6 +146,9 @@ func (s *scanner) chart(dir string, inner bool) {
 			for _, name := range spelledOut(strings.TrimSpace(string(m[1])), texts) {
 				p.refer(name)
 			}
+		}
+		for _, m := range printedPath.FindAllSubmatch(t, -1) {
+			p.refer(strings.ReplaceAll(string(m[1]), "%s", "*"))
 		}
 		for _, m := range urlField.FindAllSubmatch(t, -1) {
 			s.repositories.add(string(m[1]), "")

@@ -42,6 +42,9 @@ func assume(c *checker) (needs []Need) {
 	if openshift.Declared(c.known) {
 		needs = append(needs, Need{What: "OpenShift"})
 	}
+	if c.in.Stripped && !anySOPSKey(c) && len(gitops.SOPSKeys(c.in.Given).Names()) == 0 {
+		needs = append(needs, someSOPSKey)
+	}
 	own := unlistedSource(c)
 	c.found = slices.DeleteFunc(slices.Clone(c.found), func(f Finding) bool { // groupsOf reads c.found
 		need := cmp.Or(neededKey(c, f), neededSource(c, f, own), neededByTool(c, f), neededFromPlatform(c, f))

@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -32,6 +34,21 @@ func (s *state) mayCreate(r reference) *item {
 	return nil
 }
 
+// manualJob returns a Job with an account of its own that was left out of the Application of a pod that lacks a Secret; the
+// zero ID if there is none. A run does not start such a Job, so it counts only where steps outside of Git are assumed.
+func manualJob(c *checker, r reference) manifests.ID {
+	if c.in.Assume == nil || r.to.GroupKind() != index.Secret {
+		return manifests.ID{}
+	}
+	for _, o := range c.in.Objects {
+		leftOut := o.Origin.Unit == r.from.Origin.Unit && o.NeverWritten() && o.GroupKind() == index.Job
+		if leftOut && nested.String(o.Object, "spec", "template", "spec", "serviceAccountName") != "" {
+			return o.ID()
+		}
+	}
+	return manifests.ID{}
+}
+
 // creatorBeside returns a workload of the same namespace or release that has the right to create an object, or nil. Broad
 // rights count only for a Job, because tools such as Argo CD have them and create nothing of their own.
 func (s *state) creatorBeside(r reference) *workload {
@@ -43,7 +60,8 @@ func (s *state) creatorBeside(r reference) *workload {
 		beside := together || w.ID.Namespace == r.to.Namespace
 		runsBefore := w.Item != r.from || w.Pod["initContainers"] != nil
 		allowed := named[w.Account()] || isJob && broad[w.Account()]
-		if beside && runsBefore && allowed {
+		ruledOut := func(op *kinds.Controller) bool { return op.CreatesNoOthers && runs(w, op) }
+		if beside && runsBefore && allowed && !slices.ContainsFunc(kinds.Controllers(), ruledOut) {
 			return w
 		}
 	}

@@ -147,7 +147,8 @@ func (f Finding) cause() string {
 	case f.Rule == "quota-needs-resources": // a container often lacks all of them
 		cause = f.Object.String()
 	case f.Rule == "invalid-manifest" && f.Origin.File != "": // a template or a base that is rendered several times
-		cause = f.Origin.String()
+		// The Applications of one ApplicationSet have the same origin, so the reason counts too.
+		cause = f.Origin.String() + f.Message[strings.LastIndex(f.Message, ": ")+1:]
 	case f.Rule == manifests.InvalidObject && f.Origin.Line > 0:
 		cause = f.Origin.String() + strings.ReplaceAll(f.Message, f.Object.String(), "")
 	case f.Rule == "nondeterministic-render":

@@ -178,6 +178,9 @@ func whyMayExist(c *checker, e expectation, r reference) string {
 	if by := c.mayCreate(r); by != nil {
 		return by.ID.String() + " may create it"
 	}
+	if job := manualJob(c, r); job.Name != "" {
+		return job.String() + " may create it when a user syncs the Application"
+	}
 	return ""
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -57,9 +58,12 @@ func emptyDefinitions(c *checker) {
 		}
 		unit, known := c.units[o.Origin.Unit]
 		inPath := known && unit.Definition == manifests.ID{}
+		inChart := strings.Contains("/"+o.Origin.File, "/templates/") // then the chart is the root
+		isRoot := written && inPath && it.Is(index.Application) && !inChart
 		switch {
-		case written && inPath && it.Is(index.Application) && !strings.Contains("/"+o.Origin.File, "/templates/"): // else a chart is the root
+		case isRoot && !nested.Bool(it.Spec, "syncPolicy", "automated", "allowEmpty"):
 			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})
+		case it.Is(index.ApplicationSet) && !slices.ContainsFunc(nested.Maps(it.Spec, "generators"), mayGenerate): // it is switched off
 		case it.Is(index.ApplicationSet):
 			c.report(it, finding{rule: manifests.NotChecked, subject: "no Application", message: "{} generates no Application",
 				fix: "Check its generators. If one selects clusters, pass their Secrets with --bootstrap-file."})
@@ -70,6 +74,17 @@ func emptyDefinitions(c *checker) {
 				fix: "Check its path. If it is meant to be empty, ignore this finding in .refloat.yaml."})
 		}
 	}
+}
+
+// mayGenerate reports whether a generator has no list that is written as empty.
+func mayGenerate(generator map[string]any) bool {
+	for _, each := range nested.AllMaps(generator) {
+		list := nested.Map(each, "list")
+		if elements, written := list["elements"].([]any); written && len(elements) == 0 && list["elementsYaml"] == nil {
+			return false
+		}
+	}
+	return true
 }
 
 // uncheckedFix returns the fix for the reason why something was not read.

@@ -19,6 +19,7 @@ controllers:
     drill: Stop
     why: it would restore what the drill changes, and send notifications
   - images: [argocd]
+    createsNoOthers: true
     creates:
       - {kind: Secret, names: [argocd-initial-admin-secret]}
       # The manifests of Argo CD run this command in an init container, and its chart in a Job.

@@ -10,6 +10,9 @@ controllers:
   - name: a pod network
     images: [cilium/cilium, calico/node, tigera/operator, flannel, "antrea-*", kube-router, kube-ovn, kindnetd, weave-kube, amazon-k8s-cni]
     podNetwork: true
+  - name: kube-webhook-certgen
+    images: [kube-webhook-certgen]
+    createsNoOthers: true # than the Secret in its arguments
   - name: SPIFFE CSI driver
     images: [spiffe-csi-driver]
     drill: Run

@@ -7,6 +7,7 @@ controllers:
     images: ["*prometheus-operator*", "*prometheus-operator*/*"]
     handles: ["*.monitoring.coreos.com"]
     required: true
+    createsNoOthers: true
 kinds:
   - match: ["*.monitoring.coreos.com"]
     readsSecrets: true

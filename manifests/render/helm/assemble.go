@@ -143,10 +143,8 @@ var (
 // only errors contain them, with an explanation.
 func (j *job) documents(file, text string, result *Result) ([]manifests.Object, error) {
 	text = marker.ReplaceAllString("\n"+text, "\n--- $1")
-	if j.Flux != "" {
-		text = laterIndent.ReplaceAllString(text, "$1")
-		text = firstIndent.ReplaceAllString(text, "$1")
-	}
+	text = laterIndent.ReplaceAllString(text, "$1")
+	text = firstIndent.ReplaceAllString(text, "$1")
 	text = text[1:]
 	if j.Command {
 		text = render.Terminated(text)
