@@ -117,7 +117,10 @@ func (s *scanner) scan(dir string, inner bool) {
 func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
 	hidden := strings.HasPrefix(e.Name(), ".")
 	switch {
-	case e.IsDir() && !Within(s.from, name) && (hidden || s.setAside(name, inner)):
+	case e.IsDir() && (Within(s.from, name) || s.bootstrapped(name)):
+		s.scan(name, inner)
+		return
+	case e.IsDir() && (hidden || s.setAside(name, inner)):
 		if !hidden { // the rendering of a plain directory skips hidden ones too
 			s.foreign = append(s.foreign, name)
 		}
@@ -135,6 +138,16 @@ func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
 		!slices.Contains(render.KustomizationNames, e.Name()) {
 		s.file(name, content(), inner)
 	}
+}
+
+// bootstrapped reports whether a directory that is never searched has a cluster of flux bootstrap all the same.
+func (s *scanner) bootstrapped(dir string) bool {
+	if base := path.Base(dir); !strings.HasPrefix(base, ".") && !dependencies.MatchString(base) {
+		return false // setAside looks into the others
+	}
+	own, _ := fs.Glob(s.files, dir+"/flux-system/gotk-sync.yaml")
+	below, _ := fs.Glob(s.files, dir+"/*/flux-system/gotk-sync.yaml")
+	return len(own)+len(below) > 0
 }
 
 // setAside reports whether a directory is left out for its name. That is never so if a definition in it deploys
@@ -207,6 +220,8 @@ func (s *scanner) kustomization(file string, inner bool) bool {
 
 var manifest = regexp.MustCompile(`(?m)(?:^|[{,]\s*)["']?apiVersion["']? *: *["']?(\S+)`)
 
+var ofApplication = regexp.MustCompile(`(?m)^kind: *["']?Application(Set)?\b`)
+
 // configuration reports whether a file with an apiVersion is for a tool. Such files have no metadata,
 // but neither has a manifest with a typo in that key.
 func configuration(data []byte, all []map[string]any) bool {
@@ -245,6 +260,7 @@ func (s *scanner) file(name string, data []byte, inner bool) {
 		return
 	}
 	p := &part{path: name, inner: inner, excludes: map[string]string{}}
+	p.defines = !valid && ofApplication.Match(data) // a root with a syntax error is still a root
 	for _, d := range all {
 		gk := kindOf(d)
 		if id := gk.Kind + "/" + nested.String(d, "metadata", "namespace") + "/" + nested.String(d, "metadata", "name"); gk.Kind == "Namespace" {

@@ -11,13 +11,13 @@ controllers:
 kinds:
   - match: ["*.monitoring.coreos.com"]
     readsSecrets: true
-    derivesSecrets: true
   - match:
       - Prometheus.monitoring.coreos.com
       - PrometheusAgent.monitoring.coreos.com
       - Alertmanager.monitoring.coreos.com
       - ThanosRuler.monitoring.coreos.com
     image: image
+    derivesSecrets: true
     # An operator that has started before the CRDs ignores these objects, and looks healthy itself.
     health: {conditions: [Available, Reconciled], withoutStatus: the Prometheus operator has not seen it yet}
   - match: [Prometheus.monitoring.coreos.com, PrometheusAgent.monitoring.coreos.com]
