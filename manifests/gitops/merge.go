@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -120,9 +121,9 @@ func (m *merger) again(first, second claim, kept *manifests.Object) error {
 		if second.unit != nil && !unread && (!isDefinition || expanded) {
 			takeSecond()
 		}
-		m.warn(differs + ": in Flux the last one wins; keep one")
+		m.warnOfConflict(second, differs+": in Flux the last one wins; keep one")
 	case first.ofArgoCD() && second.ofArgoCD():
-		m.warn(differs + ": Refloat applies the first, and in Argo CD the last sync wins; keep one")
+		m.warnOfConflict(second, differs+": Refloat applies the first, and in Argo CD the last sync wins; keep one")
 	case m.assume: // such as an installation of Argo CD that its own Application replaces
 		m.warnings = append(m.warnings, manifests.Problemf(manifests.DuplicateObject, second.object.Origin,
 			"%s: only the first was checked, and a rebuild by Refloat refuses both", differs))
@@ -130,6 +131,16 @@ func (m *merger) again(first, second claim, kept *manifests.Object) error {
 		return fmt.Errorf("%s: %s: keep one", second.object.Origin, differs)
 	}
 	return nil
+}
+
+// warnOfConflict warns of an object that a tool applies in two versions. Lint sees only one, so for a workload, which can lack
+// much, refloat try makes that a finding.
+func (m *merger) warnOfConflict(second claim, message string) {
+	if _, hasPods := workload.Path(second.id.GroupKind()); hasPods && m.assume {
+		m.warnings = append(m.warnings, manifests.Problemf(manifests.DuplicateObject, second.object.Origin, "%s", message))
+		return
+	}
+	m.warn(message)
 }
 
 func (c claim) ifAbsent() bool {

@@ -76,8 +76,30 @@ func writeText(w io.Writer, clusters []*try.Cluster, findings func(io.Writer, *l
 			b.WriteByte('\n')
 		}
 	}
+	b.WriteString(worseThanLast(clusters))
 	_, err := w.Write(b.Bytes())
 	return err
+}
+
+// worseThanLast returns a closing line if the last verdict is not the one that decides the exit code; otherwise "".
+func worseThanLast(clusters []*try.Cluster) string {
+	var failed, incomplete []string
+	lastFailed, lastIncomplete := false, false
+	for _, c := range clusters {
+		lastFailed, lastIncomplete = c.Verdict == try.No, c.Incomplete()
+		if lastFailed {
+			failed = append(failed, line(c.Name()))
+		} else if lastIncomplete {
+			incomplete = append(incomplete, line(c.Name()))
+		}
+	}
+	switch {
+	case len(failed) > 0 && !lastFailed:
+		return "\nWould not come up: " + text.List(failed, 3, "; ") + "\n"
+	case len(failed) == 0 && len(incomplete) > 0 && !lastIncomplete:
+		return "\nNot fully checked: " + text.List(incomplete, 3, "; ") + "\n"
+	}
+	return ""
 }
 
 // sameResult reports whether two clusters were drilled, and differ only in their names and recovery times.

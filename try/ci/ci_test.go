@@ -47,3 +47,20 @@ Would come up: yes
 		t.Errorf("%v:\n%s", err, &out)
 	}
 }
+
+func TestTheLastLineDecides(t *testing.T) {
+	good := try.Linted([]string{"good"}, &lint.Report{}, nil)
+	bad := try.Linted([]string{"bad"}, &lint.Report{Findings: []lint.Finding{{Severity: lint.Error}}}, nil)
+	partial := try.Linted([]string{"partial"}, &lint.Report{}, nil, "a chart was skipped")
+	for want, clusters := range map[string][]*try.Cluster{
+		"Would not come up: bad\n":     {bad, partial, good},
+		"Would come up: no\n":          {partial, bad},
+		"Not fully checked: partial\n": {partial, good},
+		"Would come up: probably\n":    {good, good},
+	} {
+		var out strings.Builder
+		if err := Text(&out, clusters); err != nil || !strings.HasSuffix(out.String(), want) {
+			t.Errorf("want %q at the end of\n%s", want, out.String())
+		}
+	}
+}

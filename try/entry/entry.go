@@ -335,7 +335,9 @@ func (g graph) rootsBeside(synced []string) (dirs []string) {
 	return dirs
 }
 
-func installsArgoCD(p *part) bool { return slices.ContainsFunc(p.includes, argoInstallation.MatchString) }
+func installsArgoCD(p *part) bool {
+	return slices.ContainsFunc(p.includes, argoInstallation.MatchString)
+}
 
 // addNeighbors adds the directories beside those of clusters that have definitions which are not among the known parts.
 func (g graph) addNeighbors(found map[string]bool, known map[*part]bool) {

@@ -19,7 +19,10 @@ func (s *state) mayCreate(r reference) *item {
 	if !fromPods || gk != index.Secret && gk != index.ConfigMap {
 		return nil
 	}
-	misspelled := func(it *item) bool { return text.Distance(it.ID.Name, r.to.Name) == 1 }
+	misspelled := func(it *item) bool {
+		numbered := strings.TrimRight(it.ID.Name, "0123456789") == strings.TrimRight(r.to.Name, "0123456789")
+		return !numbered && text.Distance(it.ID.Name, r.to.Name) == 1
+	}
 	if slices.ContainsFunc(s.allIn(r.to.Namespace, gk), misspelled) {
 		return nil
 	}
@@ -58,14 +61,22 @@ func (s *state) creatorBeside(r reference) *workload {
 		isJob := w.Is(index.Job)
 		together := w.Origin.Unit == r.from.Origin.Unit && (inRelease || isJob)
 		beside := together || w.ID.Namespace == r.to.Namespace
-		runsBefore := w.Item != r.from || w.Pod["initContainers"] != nil
 		allowed := named[w.Account()] || isJob && broad[w.Account()]
-		ruledOut := func(op *kinds.Controller) bool { return op.CreatesNoOthers && runs(w, op) }
-		if beside && runsBefore && allowed && !slices.ContainsFunc(kinds.Controllers(), ruledOut) {
+		ruledOut := slices.ContainsFunc(kinds.Controllers(), func(op *kinds.Controller) bool { return op.CreatesNoOthers && runs(w, op) })
+		if beside && allowed && !ruledOut && runsBefore(w, r.from) {
 			return w
 		}
 	}
 	return nil
+}
+
+// runsBefore reports whether a workload can run while the pods of an object, which may be the workload itself, wait.
+func runsBefore(w *workload, waiting *item) bool {
+	if w.Item == waiting {
+		return w.Pod["initContainers"] != nil
+	}
+	later := w.Origin.Unit == waiting.Origin.Unit && inEarlierWave(waiting, w.Item) && !waiting.EffectiveRules().NotAwaited
+	return !later && nested.Int(w.Spec, 1, "replicas") > 0
 }
 
 // hasUnknownOperator reports whether the CRD of an object comes with a workload other than the given one, and no file of a
