@@ -28,6 +28,10 @@ var ErrEncrypted = errors.New("is encrypted with SOPS, and the key is missing: "
 // ErrFullyEncrypted is returned by a Decrypter without keys. The document is then skipped with a warning.
 var ErrFullyEncrypted = errors.New("is completely encrypted, including kind and name: skipped")
 
+// errKindEncrypted is the error for such a document in a kustomization. Flux decrypts it after the build, and Refloat does not.
+var errKindEncrypted = errors.New("is encrypted with SOPS, including its kind, which Refloat cannot build: " +
+	"encrypt only data and stringData (encrypted_regex)")
+
 // OpensItself is a kind that is applied encrypted, because its operator has the key.
 const OpensItself = "SopsSecret"
 

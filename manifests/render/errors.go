@@ -119,7 +119,8 @@ func Problems(err error) manifests.Problems {
 	}
 	f := *found
 	f.Err = err
-	if errors.Is(err, ErrRemote) || errors.Is(err, ErrProgram) { // the file is valid, and Argo CD or Flux may render it
+	// With these, the file is valid, and Argo CD or Flux may render it.
+	if errors.Is(err, ErrRemote) || errors.Is(err, ErrProgram) || errors.Is(err, errKindEncrypted) {
 		f.Rule = manifests.NotChecked
 	}
 	return manifests.Problems{f}

@@ -168,9 +168,7 @@ func (i item) types() (apiVersion, kind string, err error) {
 		return "", "", i.fault("%s has no apiVersion", kind)
 	}
 	if strings.HasPrefix(kind, "ENC[") || strings.HasPrefix(apiVersion, "ENC[") {
-		return "", "", i.fault("is encrypted with SOPS, including its kind, and the key is missing: " +
-			"add the Secret with the key to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file; " +
-			"in a kustomization, encrypt only data and stringData (encrypted_regex)")
+		return "", "", i.because(errKindEncrypted)
 	}
 	if _, err := schema.ParseGroupVersion(apiVersion); err != nil {
 		return "", "", i.fault("%s has an invalid apiVersion: %q", short(kind), short(apiVersion))

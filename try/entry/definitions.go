@@ -220,7 +220,9 @@ func (s *scanner) aliases(remotes []string) (found []string) {
 	named := slices.ContainsFunc(addresses, func(a string) bool { return among(a, path.Clean) })
 	for _, address := range addresses {
 		here, elsewhere := s.count(r.paths[address])
-		if !among(address, path.Clean) && (among(address, path.Base) && here >= elsewhere || !named && here > elsewhere) {
+		// Many repositories are called gitops, so beside one that the manifests name, the name alone is not enough.
+		isFork := among(address, path.Base) && here >= elsewhere && (here > 0 || !named)
+		if !among(address, path.Clean) && (isFork || !named && here > elsewhere) {
 			found = append(found, address)
 		}
 	}

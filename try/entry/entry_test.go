@@ -41,6 +41,7 @@ func TestAliases(t *testing.T) {
 		"a fork":                       {map[string]string{own: "apps", upstream: "apps"}, "[" + upstream + "]"},
 		"a copy with another name":     {map[string]string{other: "apps"}, "[" + other + "]"},
 		"another one with equal paths": {map[string]string{own: "apps", other: "apps"}, "[]"},
+		"a tenant with the same name":  {map[string]string{own: "apps", upstream: "."}, "[]"},
 		"a namesake with other paths":  {map[string]string{upstream: "elsewhere"}, "[]"},
 	} {
 		files := map[string]string{"apps/a.yaml": object("a")}

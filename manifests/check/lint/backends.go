@@ -56,6 +56,20 @@ func mayBringBackend(c *checker, b backend) []*item {
 	return c.brings(b.namespace)
 }
 
+// mayLabelPods returns a caveat for a Service that selects no pods if a role beside it allows to change pods; otherwise "".
+func mayLabelPods(c *checker, b backend) string {
+	if b.service == nil {
+		return ""
+	}
+	for _, role := range c.OfKind(index.Role, index.ClusterRole) {
+		writesPods := func(r map[string]any) bool { return contains(nested.Strings(r, "resources"), "pods") }
+		if role.Origin.Unit == b.service.Origin.Unit && slices.ContainsFunc(role.WriteRules(), writesPods) {
+			return "a program with " + role.ID.String() + " may label its pods when it runs"
+		}
+	}
+	return ""
+}
+
 // conversions finds CustomResourceDefinitions whose conversion webhook has no backend. Objects
 // that are not written in the storage version cannot be read then.
 func conversions(c *checker) {
@@ -65,7 +79,7 @@ func conversions(c *checker) {
 		}
 		ref := nested.Map(it.Spec, "conversion", "webhook", "clientConfig", "service")
 		if b, problem := backendOf(c, ref); ref != nil && problem != "" {
-			c.report(it, finding{rule: "conversion-without-backend", by: mayBringBackend(c, b),
+			c.report(it, finding{rule: "conversion-without-backend", by: mayBringBackend(c, b), caveat: mayLabelPods(c, b),
 				message: fmt.Sprintf("%s is converted between versions through %s", it.ID, problem)})
 		}
 	}

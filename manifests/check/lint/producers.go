@@ -49,6 +49,7 @@ func (s *state) findProducts(in Input) *products {
 			p.make(index.ConfigMap, namespace, name)
 		}
 	}
+	p.make(index.ServiceAccount, "kube-system", "coredns")
 	for _, it := range s.Items {
 		for _, c := range it.Facts().Creates {
 			if c.Unordered { // the index has the others

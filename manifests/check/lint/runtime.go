@@ -62,10 +62,9 @@ func besideRelease(c *checker) {
 	for _, it := range c.Items {
 		crd, defined := c.Definition(it.ID.GroupKind())
 		// The kinds of Flux exist before it reads a Kustomization.
-		if !defined ||
-			crd.By.Origin.Unit == it.Origin.Unit ||
-			tool(it.ID.Group) == "fluxcd.io" ||
-			c.units[it.Origin.Unit].Definition.GroupKind() != index.FluxKustomization {
+		ofFlux := tool(it.ID.Group) == "fluxcd.io" || it.ID.Group == index.FluxInstance.Group
+		inKustomization := c.units[it.Origin.Unit].Definition.GroupKind() == index.FluxKustomization
+		if !defined || ofFlux || !inKustomization || crd.By.Origin.Unit == it.Origin.Unit {
 			continue
 		}
 		if by := c.Get(c.units[crd.By.Origin.Unit].Definition); by != nil && by.Origin.Unit == it.Origin.Unit {

@@ -2,6 +2,14 @@ name: Longhorn
 source: github.com/longhorn/longhorn; only kinds were checked
 nodeDirectories: [/var/lib/longhorn]
 kinds:
+  # The manager creates the class that this ConfigMap has as text.
+  - match: [ConfigMap]
+    creates:
+      - kind: StorageClass.storage.k8s.io
+        when: metadata.name == 'longhorn-storageclass'
+        names: [longhorn]
+        namespaces: ["*"]
+        unordered: true
   - match: [BackupTarget.longhorn.io]
     backupServers: [spec.backupTargetURL]
   - match: [RecurringJob.longhorn.io, "*Backup*.longhorn.io"]
