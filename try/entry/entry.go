@@ -81,7 +81,7 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 	}
 	survey := &Survey{Aliases: s.aliases(remotes), scanner: s, graph: g}
 	elsewhere := func(e *entry) bool { return !e.uses(dir) }
-	synced, roots := s.fluxClusters(g), rooted(g.entries())
+	synced, roots := s.fluxClusters(g), rooted(g.withoutLeftovers(g.entries()))
 	switch {
 	case len(synced) > 0:
 		for _, p := range slices.Concat(synced, g.rootsBeside(synced)) {

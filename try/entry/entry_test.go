@@ -124,6 +124,14 @@ func TestFind(t *testing.T) {
 			"boot/dev.yaml": application("root", "{source: {path: dev}}"), "boot/prod.yaml": application("root", "{source: {path: prod}}"),
 			"dev/a.yaml": object("a"), "prod/a.yaml": object("a"),
 		}, ".", "[[boot/dev.yaml] [boot/prod.yaml]]"},
+		"a namesake with another overlay": {files{
+			"root.yaml": application("root", "{source: {path: apps}}"), "apps/web.yaml": application("web", "{source: {path: web/big}}"),
+			"lab/web.yaml": application("web", "{source: {path: web/small}}"), "web/big/a.yaml": object("a"), "web/small/a.yaml": object("a"),
+		}, ".", "[[lab] [root.yaml]]"},
+		"a namesake in another environment": {files{
+			"prod/root.yaml": application("root", "{source: {path: apps}}"), "apps/web.yaml": application("web", "{source: {path: chart}}"),
+			"dev/web.yaml": application("web", "{source: {path: chart}}"), "chart/Chart.yaml": "",
+		}, ".", "[[dev] [prod]]"},
 		"roots that share a chart": {files{
 			"a/app.yaml": application("a", "{source: {path: chart}}"), "b/app.yaml": application("b", "{source: {path: chart}}"), "chart/Chart.yaml": "",
 		}, ".", "[[a b]]"},
