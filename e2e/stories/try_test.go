@@ -47,7 +47,9 @@ spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, n
 	files["clusters/good/pool.yaml"] = "{apiVersion: v1, kind: Pod, metadata: {name: pooled, namespace: shop}, spec: {nodeSelector: {pool: a}, containers: [{name: c, image: web}]}}\n"
 	files["apps/a.yaml"] = "{apiVersion: v1, kind: ConfigMap, metadata: {name: substituted, namespace: shop}}\n"
 	files["notes/vars.txt"] = "{apiVersion: v1, kind: ConfigMap, metadata: {name: vars, namespace: shop}, data: {a: b}}\n"
-	files["clusters/bad/web.yaml"] = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 70000}]}}\n"
+	for _, name := range []string{"web", "api"} { // each is valid, so only an API server refuses one
+		files["clusters/bad/"+name+".yaml"] = "{apiVersion: v1, kind: Service, metadata: {name: " + name + "}, spec: {clusterIP: 10.43.0.10, ports: [{port: 80}]}}\n"
+	}
 	for name, content := range files {
 		repo.write(t, name, content)
 	}
@@ -73,8 +75,8 @@ spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, n
 	if err := json.Unmarshal(out, &result); err != nil || len(result.Clusters) != 2 || cmd.ProcessState.ExitCode() != 1 {
 		t.Fatalf("%v, %s\n%s\n%s", err, cmd.ProcessState, out, &stderr)
 	}
-	if bad := result.Clusters[0]; bad.Verdict != "no" || len(bad.Findings) != 1 || bad.Findings[0].Rule != "drill-failed" || !strings.Contains(bad.Findings[0].Message, "65535") {
-		t.Errorf("the cluster with an invalid port: %+v\n%s", bad, &stderr)
+	if bad := result.Clusters[0]; bad.Verdict != "no" || len(bad.Findings) != 1 || bad.Findings[0].Rule != "drill-failed" || !strings.Contains(bad.Findings[0].Message, "already allocated") {
+		t.Errorf("the cluster with one address twice: %+v\n%s", bad, &stderr)
 	}
 	if good := result.Clusters[1]; good.Verdict != "yes" || len(good.Gaps) != 1 || good.Drill.Matched < 12 {
 		t.Errorf("the cluster with the example: %+v\n%s", good, &stderr)
