@@ -188,7 +188,7 @@ func (d *drillRun) showProgress(p engine.ApplyProgress) {
 func withPlaceholders(objects []manifests.Object) (all []manifests.Pattern) {
 	for _, o := range objects {
 		if id := o.ID(); envsubst.HasPlaceholder(o.Object) {
-			all = append(all, manifests.Pattern{Group: id.Group, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name})
+			all = append(all, manifests.Pattern(id))
 		}
 	}
 	return all

@@ -85,8 +85,8 @@ func TestRealChartsOfFluxExample(t *testing.T) {
 		"--mirror", "https://stefanprodan.github.io/podinfo="+c.Repository(),
 		"--mirror", "oci://quay.io/jetstack/charts="+c.OCI(),
 		"--mirror", "oci://docker.io/envoyproxy="+c.OCI())
-	if n := bytes.Count(said, []byte("Would come up: yes")); n < 2 {
-		t.Errorf("%d clusters would come up:\n%s", n, said)
+	if n := bytes.Count(said, []byte("✔ Drill")); n != 2 || !bytes.Contains(said, []byte("Would come up: yes\n")) {
+		t.Errorf("%d clusters were drilled:\n%s", n, said)
 	}
 }
 
