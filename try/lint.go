@@ -57,11 +57,11 @@ func (t *Trial) lintAll(ctx context.Context, targets []target) error {
 		began, before, unread := time.Now(), t.atBase(ctx, c), t.unreadFaults(c)
 		now, err := t.check(ctx, c, unread)
 		all := []checked{now}
-		if ctx.Err() == nil && len(t.Paths) == 0 && (len(c.Paths) > 1 || len(c.Guessed) > 0) && (err != nil || t.stopped(now) != nil) {
+		if ctx.Err() == nil && len(t.Paths) == 0 && (len(c.Paths) > 1 || len(c.Guessed) > 0) && (err != nil || stopped(t.current.FS, now) != nil) {
 			all, err = t.checkApart(ctx, c, unread)
 		}
 		if err != nil && ctx.Err() == nil && (len(targets) > 1 || c.spoke != "") { // the other clusters still get an answer
-			all, err = t.unrendered(c, err)
+			all, err = unrendered(t.current.FS, c, err)
 		}
 		if err != nil {
 			return err
@@ -76,11 +76,11 @@ func (t *Trial) lintAll(ctx context.Context, targets []target) error {
 }
 
 // unrendered returns the result for a cluster whose rendering has failed without a finding.
-func (t *Trial) unrendered(c target, reason error) ([]checked, error) {
+func unrendered(files fs.FS, c target, reason error) ([]checked, error) {
 	fault := manifests.ProblemAt(manifests.NotChecked, manifests.Origin{File: c.Paths[0]}, reason)
 	fault.Fix = "Remove the cause in the message."
 	report, err := lint.Run(lint.Input{Faults: []manifests.Problem{fault}})
-	return []checked{{Report: report, target: c, read: &recorder{FS: t.current.FS}}}, err
+	return []checked{{Report: report, target: c, read: &recorder{FS: files}}}, err
 }
 
 // mostSpokes limits the other clusters of Argo CD that are checked unless the user names one. Each takes a rendering.
@@ -130,11 +130,11 @@ func (t *Trial) atBase(ctx context.Context, c target) *lint.Report {
 
 // stopped returns the faults that kept paths from being rendered. A guessed chart that has no values and renders an
 // invalid object counts too.
-func (t *Trial) stopped(c checked) []manifests.Problem {
+func stopped(files fs.FS, c checked) []manifests.Problem {
 	if c.Report == nil || c.Faults != nil {
 		return c.Faults
 	}
-	awaitsValues := func(p string) bool { return c.target.awaitsValues(t.current.FS, p) }
+	awaitsValues := func(p string) bool { return c.target.awaitsValues(files, p) }
 	if slices.ContainsFunc(c.target.Paths, awaitsValues) && c.Expanded != nil {
 		for _, f := range c.Expanded.Faults {
 			if template, ok := errors.AsType[*helm.TemplateError](f.Err); ok && !template.Syntax {
@@ -144,7 +144,7 @@ func (t *Trial) stopped(c checked) []manifests.Problem {
 	}
 	for _, f := range c.Report.Findings {
 		inChart := func(p string) bool {
-			return len(c.target.Values[p]) == 0 && entry.Within(f.Origin.File, p) && chart.IsChart(t.current.FS, p)
+			return len(c.target.Values[p]) == 0 && entry.Within(f.Origin.File, p) && chart.IsChart(files, p)
 		}
 		invalid := f.Severity == lint.Error && strings.HasPrefix(f.Rule, "invalid-") && !c.unfetched(f.Origin)
 		if invalid && slices.ContainsFunc(c.target.Guessed, inChart) {
@@ -181,7 +181,7 @@ func (t *Trial) checkApart(ctx context.Context, c target, faults []manifests.Pro
 		one := c
 		one.Paths = []string{p}
 		alone, err := t.check(ctx, one, nil)
-		found := t.stopped(alone)
+		found := stopped(t.current.FS, alone)
 		if ctx.Err() != nil || err != nil && !slices.Contains(c.Guessed, p) {
 			return nil, errors.Join(err, ctx.Err())
 		} else if err != nil {
@@ -292,7 +292,7 @@ func compatible(paths []checked, guessed []string) [][]string {
 func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	paths := now.target.Paths
 	if t.Rendered && now.Faults == nil {
-		t.findSkipped(now)
+		findSkipped(t.current.FS, now)
 	}
 	for _, s := range t.config.Assume.Secrets {
 		now.Report.Needs = append(now.Report.Needs, lint.Need{What: "Secret " + s + ", as " + repoconfig.File + " says"})
@@ -350,14 +350,14 @@ func (c *checked) doubtBeside() bool {
 var content = regexp.MustCompile(`(?m)^\s*[^\s#-]`)
 
 // findSkipped reports the rendered files that gave no object. A repository has other YAML too, but a tool's output does not.
-func (t *Trial) findSkipped(now checked) {
+func findSkipped(files fs.FS, now checked) {
 	used := map[string]bool{}
 	for _, o := range now.Objects {
 		used[o.Origin.File] = true
 	}
-	_ = fs.WalkDir(t.current.FS, ".", func(name string, _ fs.DirEntry, _ error) error { // the rendering has reported errors
+	_ = fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, _ error) error { // the rendering has reported errors
 		if ext := path.Ext(name); (ext == ".yaml" || ext == ".yml") && !used[name] && !strings.HasPrefix(path.Base(name), "kustomization.") {
-			if data, _ := fs.ReadFile(t.current.FS, name); content.Match(data) {
+			if data, _ := fs.ReadFile(files, name); content.Match(data) {
 				now.Report.Add(manifests.NotChecked, lint.Warning, manifests.Origin{File: name}, "no object was read from this file")
 				at := slices.IndexFunc(now.Report.Findings, func(f lint.Finding) bool { return f.Origin.File == name })
 				now.Report.Findings[at].Fix = "Check the command that wrote it."

@@ -21,6 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/kinds/tools"
 	"github.com/refloat-dev/refloat/manifests/source/chart"
+	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/entry"
 )
@@ -43,7 +44,7 @@ func (t *Trial) targets() ([]target, error) {
 			return nil, fmt.Errorf("%s must be a relative path inside of %s", name, t.Tree.Root)
 		}
 	}
-	for _, name := range t.fromRoot(t.Values) {
+	for _, name := range fromRoot(t.Tree, t.Values) {
 		if info, err := fs.Stat(t.current.FS, name); err != nil || info.IsDir() {
 			return nil, fmt.Errorf("--values: %s has no file %s that Git would add", t.Tree.Root, name)
 		}
@@ -59,7 +60,7 @@ func (t *Trial) chosen() (all []target, err error) {
 	case t.Rendered:
 		return []target{{Paths: []string{"."}}}, nil
 	case len(t.Paths) > 0:
-		all = t.withValues([]entry.Cluster{{Paths: t.fromRoot(t.Paths)}})
+		all = t.withValues([]entry.Cluster{{Paths: fromRoot(t.Tree, t.Paths)}})
 	case len(t.config.Clusters) > 0 && len(t.Values) == 0:
 		all = t.configured()
 	default:
@@ -77,17 +78,17 @@ func (t *Trial) chosen() (all []target, err error) {
 	case len(t.survey.Unread) > 0:
 		return []target{{}}, nil
 	default:
-		return nil, t.nothingFound()
+		return nil, nothingFound(t.Tree)
 	}
 }
 
-func (t *Trial) nothingFound() error {
-	return fmt.Errorf("no Kubernetes manifests found in %s. Name their directory with --path", filepath.Join(t.Tree.Root, t.Tree.Dir))
+func nothingFound(tree *worktree.Tree) error {
+	return fmt.Errorf("no Kubernetes manifests found in %s. Name their directory with --path", filepath.Join(tree.Root, tree.Dir))
 }
 
-func (t *Trial) fromRoot(names []string) (all []string) {
+func fromRoot(tree *worktree.Tree, names []string) (all []string) {
 	for _, name := range names {
-		all = append(all, path.Join(t.Tree.Dir, filepath.ToSlash(name)))
+		all = append(all, path.Join(tree.Dir, filepath.ToSlash(name)))
 	}
 	return all
 }
@@ -99,7 +100,7 @@ func (t *Trial) withValues(clusters []entry.Cluster) (all []target) {
 			c.Values = map[string][]string{}
 			for _, p := range c.Paths {
 				if chart.IsChart(t.current.FS, p) {
-					c.Values[p], c.Guessed = t.fromRoot(t.Values), text.Without(c.Guessed, p)
+					c.Values[p], c.Guessed = fromRoot(t.Tree, t.Values), text.Without(c.Guessed, p)
 				}
 			}
 		}

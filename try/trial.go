@@ -100,7 +100,7 @@ func (t *Trial) Lint(ctx context.Context) error {
 			t.Clusters, t.drills, t.found = nil, map[*Cluster]Request{}, t.withValues(alone)
 			err = t.lintAll(ctx, t.found)
 		} else if t.Named && !slices.ContainsFunc(t.survey.Unread, func(u entry.Unread) bool { return entry.Within(u.File, dir) }) {
-			return t.nothingFound()
+			return nothingFound(t.Tree)
 		}
 	}
 	t.warn()

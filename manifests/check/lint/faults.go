@@ -43,6 +43,9 @@ func fileFaults(c *checker) {
 			out.Subject = c.private.Scrub(fetch.Err.Error())
 		}
 		out.Missing = f.Missing
+		for err := f.Err; err != nil; err = errors.Unwrap(err) {
+			out.reason = err.Error()
+		}
 		out.chart = errors.Is(f.Err, errChartSkipped)
 		if errors.Is(f.Err, errTolerated) {
 			out.Severity = Warning

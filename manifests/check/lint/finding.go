@@ -47,6 +47,8 @@ type Finding struct {
 
 	// aboutOne is the message without the number of the other objects; empty if it has no object.
 	aboutOne string
+	// reason is the innermost error of a file that was not rendered, without what led to that file.
+	reason string
 	// chart is true if the finding is about a skipped chart that no object names.
 	chart bool
 }
@@ -148,7 +150,7 @@ func (f Finding) cause() string {
 		cause = f.Object.String()
 	case f.Rule == "invalid-manifest" && f.Origin.File != "": // a template or a base that is rendered several times
 		// The Applications of one ApplicationSet have the same origin, so the reason counts too.
-		cause = f.Origin.String() + f.Message[strings.LastIndex(f.Message, ": ")+1:]
+		cause = f.Origin.String() + f.reason
 	case f.Rule == manifests.InvalidObject && f.Origin.Line > 0:
 		cause = f.Origin.String() + strings.ReplaceAll(f.Message, f.Object.String(), "")
 	case f.Rule == "nondeterministic-render":

@@ -163,13 +163,13 @@ func (r *reader) unrendered(from ChartSource, err error) error {
 }
 
 // keepsCRDs reports whether the release skips a CRD of its crds directory that exists already.
-func (r *reader) keepsCRDs(install installSpec) bool {
-	return install.CRDs != "CreateReplace" && (!r.OverwritesCRDs || !r.serverSide(install))
+func (b Behavior) keepsCRDs(install installSpec) bool {
+	return install.CRDs != "CreateReplace" && (!b.OverwritesCRDs || !b.serverSide(install))
 }
 
 // serverSide reports whether helm-controller installs with server-side apply.
-func (r *reader) serverSide(install installSpec) bool {
-	return ptr.Deref(install.ServerSideApply, !r.ClientSideApply && !r.Helm3)
+func (b Behavior) serverSide(install installSpec) bool {
+	return ptr.Deref(install.ServerSideApply, !b.ClientSideApply && !b.Helm3)
 }
 
 // releaseName returns the same name as helm-controller.
