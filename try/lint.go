@@ -57,7 +57,8 @@ func (t *Trial) lintAll(ctx context.Context, targets []target) error {
 		began, before, unread := time.Now(), t.atBase(ctx, c), t.unreadFaults(c)
 		now, err := t.check(ctx, c, unread)
 		all := []checked{now}
-		if ctx.Err() == nil && len(t.Paths) == 0 && (len(c.Paths) > 1 || len(c.Guessed) > 0) && (err != nil || stopped(t.current.FS, now) != nil) {
+		divisible := len(t.Paths) == 0 && (len(c.Paths) > 1 || len(c.Guessed) > 0)
+		if ctx.Err() == nil && divisible && (err != nil || stopped(t.current.FS, now) != nil) {
 			all, err = t.checkApart(ctx, c, unread)
 		}
 		if err != nil && ctx.Err() == nil && (len(targets) > 1 || c.spoke != "") { // the other clusters still get an answer
