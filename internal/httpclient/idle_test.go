@@ -25,7 +25,7 @@ func behave(address string, conn net.Conn) {
 		_, _ = io.WriteString(conn, head+"a")
 	case strings.HasPrefix(address, "slow"):
 		for _, part := range []string{head, "a", "b", "c"} {
-			time.Sleep(15 * time.Second) //nolint:forbidigo // the clock is that of synctest
+			time.Sleep(15 * time.Second) //nolint:forbidigo // a delay on the fake clock of synctest, which takes no real time
 			_, _ = io.WriteString(conn, part)
 		}
 	}
@@ -54,7 +54,7 @@ func TestIdleTimeout(t *testing.T) {
 				transport.Proxy = nil
 				transport.DialContext = func(_ context.Context, _, address string) (net.Conn, error) {
 					if asked.Add(1); strings.HasPrefix(address, "drops") {
-						time.Sleep(ConnectTimeout) //nolint:forbidigo // the clock is that of synctest
+						time.Sleep(ConnectTimeout) //nolint:forbidigo // a delay on the fake clock of synctest, which takes no real time
 						return nil, &net.OpError{Op: "dial", Err: context.DeadlineExceeded}
 					}
 					ours, theirs := net.Pipe()

@@ -63,7 +63,7 @@ type Options struct {
 	// DetectOpenShift adds the kinds of OpenShift to KnownKinds if the manifests need it. It is for
 	// callers without a plan: a guess must not allow the deletion of a cluster.
 	DetectOpenShift bool
-	// Assume reads on where only the real cluster has the answer: it takes Flux or Argo CD for granted, checks no
+	// Assume continues without the inputs that only the real cluster has: it takes Flux or Argo CD for granted, checks no
 	// signatures, asks for charts without credentials, and uses placeholders for values. It is for the lint and the drill of
 	// refloat try, whose answer deletes nothing.
 	Assume bool
@@ -117,8 +117,8 @@ type ArgoOptions struct {
 	Namespace string
 	// Sync is as in argocd.Options.
 	Sync []string
-	// Spoke is for a cluster that Argo CD manages from another one. Of the state paths and of the Applications for that
-	// one, which Clusters must also name, only the objects for Argo CD are kept.
+	// Spoke is true if Argo CD runs on another cluster, the hub, which Clusters must also name. Of the objects for the hub,
+	// only Argo CD's definitions and settings are kept.
 	Spoke bool
 }
 
