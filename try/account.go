@@ -112,6 +112,7 @@ func (t *Trial) account() {
 	if len(t.Paths) == 0 && !t.FirstOnly && t.base == nil {
 		t.warnOfIdle(idle, used, len(idle) > 2*deployed)
 		t.nameAside()
+		t.nameLeftovers()
 		t.admitGuess()
 	}
 }
@@ -192,6 +193,17 @@ func (t *Trial) nameAside() {
 	})
 	if len(unread) > 0 {
 		t.Say("Nothing refers to the manifests in %s. To check them alone, run refloat try DIR.", redact.Printable(some(unread)))
+	}
+}
+
+// nameLeftovers names the definitions that were taken for leftovers, because one of them may be a real cluster.
+func (t *Trial) nameLeftovers() {
+	skipped := slices.DeleteFunc(slices.Clone(t.survey.Leftovers), func(p string) bool {
+		return !entry.Within(p, t.Tree.Dir) || slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.covers(p) })
+	})
+	if len(skipped) > 0 && len(t.config.Clusters) == 0 {
+		t.Say("Skipped as leftovers, because no root deploys them: %s. If you apply one by hand, check it with --path.",
+			redact.Printable(some(skipped)))
 	}
 }
 

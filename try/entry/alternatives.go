@@ -3,7 +3,6 @@ package entry
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -48,41 +47,6 @@ func (s *scanner) clusters(entries []*entry, dir string) (clusters []Cluster) {
 	}
 	return clusters
 }
-
-// withoutLeftovers removes the files that only repeat definitions which a root deploys, such as an older copy of an
-// Application. They would count as alternatives to that root.
-func (g graph) withoutLeftovers(entries []*entry) []*entry {
-	return slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool {
-		if e.form != plainFile || !e.root || len(e.objects) == 0 {
-			return false
-		}
-		return slices.ContainsFunc(entries, func(root *entry) bool { return g.supersedes(root, e) })
-	})
-}
-
-// supersedes reports whether a root deploys a namesake of each object in a file, and all that the file leads to. A file
-// that leads to further definitions, or whose path names another environment, is never superseded.
-func (g graph) supersedes(root, file *entry) bool {
-	for p := range file.reaches {
-		if p != file.part && (p.defines || !root.reaches[p]) {
-			return false
-		}
-	}
-	environment := cmp.Or(environmentIn(file), stage.FindString(file.path))
-	if environment != "" && environment != cmp.Or(environmentIn(root), stage.FindString(root.path)) {
-		return false
-	}
-	applied, deployed := closure(g.includes, root.part), sets.New[string]()
-	for p := range root.reaches {
-		if !applied[p] {
-			deployed.Insert(p.objects...)
-		}
-	}
-	return deployed.HasAll(file.objects...)
-}
-
-// stage matches the usual names of environments in a path.
-var stage = regexp.MustCompile(`\b(dev|development|local|prod|production|qa|stage|staging|test|uat)\b`)
 
 // withEnvironments replaces each chart that has values for environments by one entry point for each.
 func (s *scanner) withEnvironments(entries []*entry) (all []*entry) {

@@ -26,6 +26,8 @@ type Survey struct {
 	Aliases []string
 	// Guessed is true if no root of Flux or Argo CD tells which manifests form a cluster.
 	Guessed bool
+	// Leftovers are the definitions that no root deploys, and that count for no cluster because another root is more likely.
+	Leftovers []string
 
 	scanner *scanner
 	graph   graph
@@ -81,16 +83,23 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 	}
 	survey := &Survey{Aliases: s.aliases(remotes), scanner: s, graph: g}
 	elsewhere := func(e *entry) bool { return !e.uses(dir) }
-	synced, roots := s.fluxClusters(g), rooted(g.withoutLeftovers(g.entries()))
+	synced, entries := s.fluxClusters(g), g.entries()
+	leftovers := g.leftovers(entries)
+	roots := rooted(slices.DeleteFunc(entries, func(e *entry) bool { return slices.Contains(leftovers, e) }))
 	switch {
 	case len(synced) > 0:
 		for _, p := range slices.Concat(synced, g.rootsBeside(synced)) {
-			if Within(p, dir) || Within(dir, p) || !elsewhere(g.from(g.at(p)...)) {
+			if g.enclosesBootstrap(p) {
+				survey.Leftovers = append(survey.Leftovers, path.Join(p, flux.Bootstrap))
+			} else if Within(p, dir) || Within(dir, p) || !elsewhere(g.from(g.at(p)...)) {
 				survey.Clusters = append(survey.Clusters, Cluster{Name: path.Base(p), Paths: []string{p}})
 			}
 		}
 	case len(roots) > 0:
 		survey.Clusters = s.clusters(roots, dir)
+		for _, e := range leftovers {
+			survey.Leftovers = append(survey.Leftovers, e.path)
+		}
 	default:
 		survey.Guessed = true
 		survey.Clusters = s.clusters(slices.DeleteFunc(g.withoutBases(g.entries()), elsewhere), dir)

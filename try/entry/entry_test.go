@@ -2,6 +2,7 @@ package entry
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"testing/fstest"
 )
@@ -15,6 +16,17 @@ func application(name, spec string) string {
 }
 
 const syncApps = "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: apps}\nspec: {path: apps}\n"
+
+func syncOf(dir string) string { return strings.Replace(syncApps, "path: apps", "path: "+dir, 1) }
+
+// appOfApps adds a root with four Applications to some files.
+func appOfApps(files map[string]string) map[string]string {
+	files["boot/root.yaml"], files["web/old/a.yaml"] = application("root", "{source: {path: apps}}"), object("old")
+	for _, name := range []string{"a", "b", "c", "d"} {
+		files["apps/"+name+".yaml"] = application(name, "{source: {chart: web}}")
+	}
+	return files
+}
 
 func treeOf(files map[string]string) fstest.MapFS {
 	tree := fstest.MapFS{}
@@ -132,6 +144,23 @@ func TestFind(t *testing.T) {
 			"prod/root.yaml": application("root", "{source: {path: apps}}"), "apps/web.yaml": application("web", "{source: {path: chart}}"),
 			"dev/web.yaml": application("web", "{source: {path: chart}}"), "chart/Chart.yaml": "",
 		}, ".", "[[dev] [prod]]"},
+		"a scaffold, an unused Application and an outdated one beside an app of apps": {appOfApps(files{
+			"later/root.yaml": application("later", "{source: {path: later}}"), "cache/app.yaml": application("unused", "{source: {chart: a}}"),
+			"boot/a.yaml": application("a", "{source: {path: web/old}}"),
+		}), ".", "[[boot/root.yaml]]"},
+		"Applications that are applied with an app of apps": {appOfApps(files{
+			"boot/tool.yaml": application("tool", "{source: {chart: a}}"), "bootstrap/cni.yaml": application("cni", "{source: {chart: a}}"),
+		}), ".", "[[boot bootstrap]]"},
+		"a small environment beside an app of apps": {appOfApps(files{
+			"staging/a.yaml": application("a", "{source: {path: web/old}}"),
+		}), ".", "[[boot] [staging]]"},
+		"a bootstrap around two later ones": {files{
+			"c/flux-system/gotk-sync.yaml": syncOf("c"), "c/a/flux-system/gotk-sync.yaml": syncOf("c/a"), "c/b/flux-system/gotk-sync.yaml": syncOf("c/b"),
+		}, ".", "[[c/a] [c/b]]"},
+		"a bootstrap that leaves out the one below it": {files{
+			"c/flux-system/gotk-sync.yaml": syncOf("c"), "c/a/flux-system/gotk-sync.yaml": syncOf("c/a"),
+			"c/kustomization.yaml": "resources: [flux-system/gotk-sync.yaml]",
+		}, ".", "[[c] [c/a]]"},
 		"roots that share a chart": {files{
 			"a/app.yaml": application("a", "{source: {path: chart}}"), "b/app.yaml": application("b", "{source: {path: chart}}"), "chart/Chart.yaml": "",
 		}, ".", "[[a b]]"},

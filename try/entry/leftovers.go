@@ -1,0 +1,90 @@
+package entry
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+)
+
+// leftovers returns the files with definitions that an app of apps has replaced or does not use. They would count as
+// alternatives to that root, or as a part of its cluster.
+//
+// A mere copy of a deployed definition is always a leftover. Other loose definitions are leftovers only if the roots deploy
+// more definitions than that, because a cluster can also consist of Applications that are applied one by one.
+func (g graph) leftovers(entries []*entry) []*entry {
+	var roots, copies, loose []*entry
+	var children []*part
+	deployed := sets.New[string]()
+	for _, e := range entries {
+		if found := g.children(e); len(found) > 0 {
+			roots, children = append(roots, e), append(children, found...)
+		}
+	}
+	for _, p := range children {
+		deployed.Insert(p.objects...)
+	}
+	reached := g.from(children...).reaches
+	for _, e := range entries {
+		sameStage := func(root *entry) bool { return stageOf(e) == "" || stageOf(e) == stageOf(root) }
+		if !e.isLeaf() || slices.Contains(roots, e) || !slices.ContainsFunc(roots, sameStage) {
+			continue
+		}
+		beside := func(root *entry) bool { return path.Dir(root.path) == path.Dir(e.path) }
+		isNew := func(p *part) bool { return !reached[p] }
+		switch {
+		case deployed.HasAll(e.objects...) && !slices.ContainsFunc(g.next[e.part], isNew):
+			copies = append(copies, e)
+		case deployed.HasAll(e.objects...), !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path):
+			loose = append(loose, e)
+		}
+	}
+	if len(loose) < len(children) {
+		return append(copies, loose...)
+	}
+	return copies
+}
+
+// children returns the parts with definitions that an entry point deploys, and does not apply itself.
+func (g graph) children(e *entry) (parts []*part) {
+	applied := closure(g.includes, e.part)
+	for p := range e.reaches {
+		if p.defines && !applied[p] {
+			parts = append(parts, p)
+		}
+	}
+	return parts
+}
+
+// isLeaf reports whether an entry point is a file with definitions, of which none generates others.
+func (e *entry) isLeaf() bool {
+	generates := func(id string) bool {
+		return strings.HasPrefix(id, "ApplicationSet/") || strings.HasPrefix(id, "ResourceSet/")
+	}
+	return e.form == plainFile && e.root && len(e.objects) > 0 && !slices.ContainsFunc(e.objects, generates)
+}
+
+// stageOf returns the environment that the path of an entry point names; "" if there is none.
+func stageOf(e *entry) string { return cmp.Or(environmentIn(e), stage.FindString(e.path)) }
+
+// stage matches the usual names of environments in a path.
+var stage = regexp.MustCompile(`\b(dev|development|local|prod|production|qa|stage|staging|test|uat)\b`)
+
+// enclosesBootstrap reports whether a directory of flux bootstrap also syncs the files of a later bootstrap below it. Flux
+// cannot build both together, so no cluster runs from that directory.
+func (g graph) enclosesBootstrap(dir string) bool {
+	own, others := false, false
+	for p := range closure(g.includes, g.at(dir)...) {
+		if path.Base(p.path) == "gotk-sync.yaml" && Within(p.path, dir) {
+			isOwn := path.Dir(p.path) == path.Join(dir, flux.Bootstrap)
+			own = own || isOwn
+			others = others || !isOwn && slices.Contains(p.syncs, path.Dir(path.Dir(p.path)))
+		}
+	}
+	return own && others
+}
