@@ -349,3 +349,12 @@ func TestApplicationsFromOtherRepositories(t *testing.T) {
 	o.BootstrapSecrets = []BootstrapSecret{certs, secret("repo-creds", "https://"+host)}
 	refused(t, state("main"), o, "argocd", "no credentials were sent") // another port is another server
 }
+
+func TestARepositoryIsAskedWithoutCredentialsThatAreMissing(t *testing.T) {
+	server, _, _, _ := serveLib(t)
+	// Only the missing Secret has the CA, so an error about the certificate shows that the server was asked.
+	r := expanded(t, fromLib(server.URL("team/lib.git")), Options{Mode: Lint, Assume: true}, "s")
+	if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Error(), "certificate") {
+		t.Errorf("skipped %+v", r.Skipped)
+	}
+}

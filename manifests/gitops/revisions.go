@@ -33,19 +33,23 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 	if q.Hydrated {
 		asked = []source.GitRequest{{Branch: q.Revision}}
 	}
+	if q.Hydrated && r.options.Assume { // a clone has the branches that were never checked out only under this name
+		asked = append(asked, source.GitRequest{Name: "refs/remotes/origin/" + q.Revision})
+	}
 	for _, request := range asked {
 		request.URL, request.Tags = own, tagsOf(q)
 		snap, err := r.options.sources.Git(ctx, request)
 		switch gone := (*git.RefNotFoundError)(nil); {
 		case err == nil:
 			return r.at(snap), nil
-		case errors.As(err, &gone) && q.Hydrated:
-			return argocd.Tree{}, fmt.Errorf("%w: branch %s does not exist until the hydrator of Argo CD writes it",
-				argocd.ErrUnavailable, shortened(q.Revision))
 		case errors.As(err, &gone) && !source.OnlyRange(q.Revision):
 			continue
 		}
 		return argocd.Tree{}, unfetchedTree(request.URL, q.Revision, err)
+	}
+	if q.Hydrated {
+		return argocd.Tree{}, fmt.Errorf("%w: branch %s does not exist until the hydrator of Argo CD writes it",
+			argocd.ErrUnavailable, shortened(q.Revision))
 	}
 	return r.standIn(q)
 }

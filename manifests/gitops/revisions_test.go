@@ -138,3 +138,23 @@ func TestVersionRangesSelectTheNewestTag(t *testing.T) {
 		refused(t, at("3.*"), o, "s", `tag with a version in the range "3.*"`)
 	}
 }
+
+func TestAHydratedBranchThatWasNeverCheckedOut(t *testing.T) {
+	repo := gittest.NewRepo(t)
+	repo.Git("update-ref", "refs/remotes/origin/env/prod", repo.Commit(map[string]string{"out/h.yaml": plainCM("hydrated")}))
+	repo.Commit(map[string]string{"app/a.yaml": plainCM("dry")})
+	server := gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": repo})
+	own := git.Options{URL: server.URL("fleet.git"), Auth: git.Auth{CABundle: server.CA()}}
+	snap, err := git.Fetch(t.Context(), own)
+	if err != nil {
+		t.Fatal(err)
+	}
+	app := strings.Replace(application("app", "app"), "source: {repoURL: "+fleet+", path: app, targetRevision: main}",
+		"sourceHydrator: {drySource: {repoURL: "+own.URL+", path: app}, syncSource: {targetBranch: env/prod, path: out}}", 1)
+	snap.FS = files{"s/app.yaml": app, "s/argo.yaml": installArgo()}.snapshot().FS
+	r, err := Expand(t.Context(), snap, []string{"s"}, Options{Assume: true, Sources: source.Options{Own: own}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	object(t, r, "ConfigMap shop/hydrated")
+}

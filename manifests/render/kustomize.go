@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"path"
 	"strings"
 
@@ -76,7 +77,8 @@ func (r *renderer) built(ctx context.Context, pre *survey, dir string) ([]manife
 	if len(resources) > maxObjects {
 		return nil, inputErrorf(pre.root, 0, "builds more than %d objects", maxObjects)
 	}
-	return inParallel(ctx, resources, func(*resource.Resource) string { return pre.root }, pre.object)
+	objects, err := inParallel(ctx, resources, func(*resource.Resource) string { return pre.root }, pre.object)
+	return slices.DeleteFunc(objects, func(o manifests.Object) bool { return o.Unstructured == nil }), err
 }
 
 // build runs kustomize. kustomize cannot be interrupted. When ctx ends, build returns, but the
@@ -143,7 +145,7 @@ const originAnnotation = "config.kubernetes.io/origin"
 // With managedByLabel, the library writes an invalid value where the program of the same release writes its version.
 const unversioned, versioned = "kustomize-(devel)", "kustomize-v5.8.1"
 
-// object converts a resource and finds its location in the repository.
+// object converts a resource and finds its location in the repository. The object is zero if it is left out.
 func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 	c, unwritable, err := convert(res)
 	switch {
@@ -166,7 +168,10 @@ func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 		Origin:       s.origin(res, content),
 	}
 	i := item{file: o.Origin.File, line: o.Origin.Line, content: content}
-	if err := s.r.open(&i); err != nil {
+	if err := s.r.open(&i); errors.Is(err, ErrFullyEncrypted) {
+		s.r.skipEncrypted(i)
+		return manifests.Object{}, nil
+	} else if err != nil {
 		return manifests.Object{}, err
 	}
 	o.Object = i.content

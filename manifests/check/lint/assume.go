@@ -39,11 +39,12 @@ func assume(c *checker) (needs []Need) {
 	if c.in.Assume == nil {
 		return nil
 	}
+	needs = noteSecretValues(c)
+	if c.in.Stripped && len(needs) == 0 && !anySOPSKey(c) && len(gitops.SOPSKeys(c.in.Given).Names()) == 0 {
+		needs = append(needs, someSOPSKey)
+	}
 	if openshift.Declared(c.known) {
 		needs = append(needs, Need{What: "OpenShift"})
-	}
-	if c.in.Stripped && !anySOPSKey(c) && len(gitops.SOPSKeys(c.in.Given).Names()) == 0 {
-		needs = append(needs, someSOPSKey)
 	}
 	own := unlistedSource(c)
 	c.found = slices.DeleteFunc(slices.Clone(c.found), func(f Finding) bool { // groupsOf reads c.found
@@ -79,7 +80,8 @@ func neededKey(c *checker, f Finding) Need {
 		return Need{What: "the key of Sealed Secrets from the present cluster", Key: true}
 	case f.Rule == "missing-secret" && slices.ContainsFunc(c.OfKind(index.FluxKustomization), decrypts):
 		need := object(f.Missing, "with the key for SOPS")
-		need.Key = slices.ContainsFunc(c.Items, func(it *item) bool { return it.Raw["sops"] != nil })
+		encrypted := func(it *item) bool { return it.Raw["sops"] != nil || it.ID.Kind == encryptedData }
+		need.Key = slices.ContainsFunc(slices.Concat(c.Items, c.opaque), encrypted)
 		return need
 	}
 	return Need{}

@@ -106,7 +106,7 @@ func (f finding) about(items []*item) Finding {
 		out.Severity = out.Severity.Lowered()
 		f.message += "; the cause may be a variable, whose value is unknown here"
 	}
-	if len(f.by) > 0 {
+	if f.by = explaining(f.by, f.missing); len(f.by) > 0 {
 		from := "one of the charts or sources that were not rendered"
 		if len(f.by) == 1 {
 			from = f.by[0].ID.String() + ", which was not rendered"

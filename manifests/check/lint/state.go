@@ -115,6 +115,8 @@ func (s *state) findOpaque(faults []manifests.Problem) {
 			id := manifests.ID{Kind: "Path", Name: f.File}
 			if errors.Is(f.Err, errChartSkipped) {
 				id.Kind = "Chart"
+			} else if f.Subject == render.EncryptedData {
+				id.Kind = encryptedData
 			}
 			part := &item{ID: id}
 			s.opaque = append(s.opaque, part)

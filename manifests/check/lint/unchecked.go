@@ -111,7 +111,7 @@ func (r *Report) Unchecked() string {
 	n, noun := 0, "chart"
 	inputs := map[manifests.ID]bool{}
 	for _, f := range r.Findings {
-		if !f.Unchecked() {
+		if !f.Unchecked() || f.Severity == Note {
 			continue
 		}
 		if f.Missing.Name != "" { // the parts that read it were checked with placeholders

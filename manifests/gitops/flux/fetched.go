@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/url"
 
 	"k8s.io/utils/ptr"
 
@@ -64,8 +65,11 @@ func (r *reader) gitRequest(field string, id manifests.ID, spec gitSpec) (source
 		request.Branch = unnamedBranch
 	}
 	var err error
-	if request.Credentials, err = r.credentials(id, spec.SecretRef); err != nil {
+	if request.Credentials, err = r.login(id, spec.SecretRef); err != nil {
 		return request, err
+	}
+	if r.assume && spec.SecretRef != nil && len(request.Credentials) == 0 {
+		request.URL = withoutSSH(request.URL)
 	}
 	if request.Proxy, err = r.credentials(id, spec.ProxySecretRef); err != nil || spec.Verify == nil {
 		return request, err
@@ -84,6 +88,14 @@ func (r *reader) gitRequest(field string, id manifests.ID, spec gitSpec) (source
 	v.Keys, err = r.credentials(id, &spec.Verify.SecretRef)
 	request.Verify = v
 	return request, err
+}
+
+// withoutSSH returns the address at which a public repository can be read without a key.
+func withoutSSH(address string) string {
+	if u, err := url.Parse(address); err == nil && u.Scheme == "ssh" {
+		return "https://" + u.Hostname() + u.Path
+	}
+	return address
 }
 
 // notFetched names the source that could not be fetched and the field to check.

@@ -95,7 +95,7 @@ type Expander struct {
 	// Unknown has the ConfigMaps and Secrets with variables or values that the manifests lack. Placeholders stand for those.
 	// It also has the results of UnlistedSource, for which this repository stands.
 	Unknown map[manifests.ID]bool
-	// Assume reads charts and artifacts without their signatures, and without credentials that are missing.
+	// Assume reads charts and artifacts without their signatures, and all sources without credentials that are missing.
 	Assume bool
 	// KubeVersion is the Kubernetes version of the cluster; "" if it is unknown.
 	KubeVersion string

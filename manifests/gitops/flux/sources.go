@@ -208,7 +208,7 @@ func (r *reader) credentials(source manifests.ID, ref *local) (map[string][]byte
 	return data, nil
 }
 
-// login is credentials for a registry or a chart repository. Many are public, and have a login only for a higher rate limit.
+// login is credentials for a registry or a repository. Many are public, and have a login only for a rate limit or by habit.
 func (r *reader) login(source manifests.ID, ref *local) (map[string][]byte, error) {
 	data, err := r.credentials(source, ref)
 	if r.assume && errors.As(err, new(*NotYetError)) {
