@@ -209,6 +209,8 @@ func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
 		switch {
 		case d.options.Assume && d.attempt.leaves() && asksForKind(a.fault):
 			reason = fmt.Errorf("%w; a chart that was not rendered may have that kind", a.fault)
+		case d.options.Assume && id.GroupKind() == index.HelmRelease && lookedUp(a.fault): // with Argo CD, lookup finds nothing
+			reason = fmt.Errorf("%w; the chart looks for objects in the cluster, which may exist when it is installed", a.fault)
 		case d.options.Assume && d.stripped.Load() && refusesValues(a.fault):
 			reason = fmt.Errorf("%w; the cause may be an encrypted value, which is unknown here", a.fault)
 		case a.fault != nil:
@@ -260,6 +262,12 @@ func sharedReason(reason, cause error) string {
 func refusesValues(err error) bool {
 	template, ok := errors.AsType[*helm.TemplateError](err)
 	return ok && !template.Syntax || errors.As(err, new(*helm.ValuesError))
+}
+
+// lookedUp reports whether a chart has failed after a question that only a cluster can answer.
+func lookedUp(err error) bool {
+	template, ok := errors.AsType[*helm.TemplateError](err)
+	return ok && template.LookedUp
 }
 
 var (

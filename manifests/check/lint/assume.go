@@ -206,6 +206,7 @@ func groupsOf(c *checker, p kinds.Platform) []string {
 	sign := func(it *item) bool {
 		return contains(p.Groups, it.ID.Group) ||
 			contains(p.Namespaces, it.ID.Namespace) ||
+			contains(p.IngressClasses, it.Annotations["kubernetes.io/ingress.class"]) ||
 			contains(p.StorageClasses, nested.String(it.Spec, "storageClassName"))
 	}
 	usesIngress := func(f Finding) bool { return platformOfIngress(f) == p.Name }

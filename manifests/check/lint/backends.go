@@ -42,7 +42,7 @@ func apiServices(c *checker) {
 			continue
 		}
 		if b, problem := backendOf(c, ref); problem != "" {
-			c.report(it, finding{rule: "apiservice-without-backend", by: mayBringBackend(c, b),
+			c.report(it, finding{rule: "apiservice-without-backend", by: mayBringBackend(c, b), caveat: mayLabelPods(c, b),
 				message: fmt.Sprintf("%s is answered through %s", it.ID, problem)})
 		}
 	}
@@ -79,7 +79,7 @@ func conversions(c *checker) {
 		}
 		ref := nested.Map(it.Spec, "conversion", "webhook", "clientConfig", "service")
 		if b, problem := backendOf(c, ref); ref != nil && problem != "" {
-			c.report(it, finding{rule: "conversion-without-backend", by: mayBringBackend(c, b), caveat: mayLabelPods(c, b),
+			c.report(it, finding{rule: "conversion-without-backend", subject: problem, by: mayBringBackend(c, b), caveat: mayLabelPods(c, b),
 				message: fmt.Sprintf("%s is converted between versions through %s", it.ID, problem)})
 		}
 	}

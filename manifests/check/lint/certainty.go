@@ -5,6 +5,7 @@ import (
 	"path"
 	"slices"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/images"
@@ -17,6 +18,9 @@ import (
 func whyNotNeeded(it *item) string {
 	if it.Unstructured == nil || runsJobsLater(it) {
 		return ""
+	}
+	if it.ID.Kind == "DaemonSet" && nested.String(it.Spec, "template", "spec", "nodeSelector", "kubernetes.io/os") == "windows" {
+		return "it has pods only if there are Windows nodes"
 	}
 	return images.Dispensable(it.Object)
 }

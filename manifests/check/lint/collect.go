@@ -37,8 +37,9 @@ type finding struct {
 	by []*item
 	// caveat says why the problem is not certain, and so makes a warning of an error. It may be empty.
 	caveat string
-	// limit is as in Finding.
-	limit *kinds.Limit
+	// decisive and limit are as in Finding.
+	decisive bool
+	limit    *kinds.Limit
 }
 
 // reportCauses adds one finding for each cause. Its message starts with {} and has a verb in the singular.
@@ -90,7 +91,7 @@ type cause struct {
 func (f finding) about(items []*item) Finding {
 	r := rule(f.rule)
 	first := items[0].ID.String()
-	out := Finding{Why: cmp.Or(f.why, r.Why), Limit: f.limit,
+	out := Finding{Why: cmp.Or(f.why, r.Why), Limit: f.limit, Decisive: f.decisive,
 		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].ID, Origin: items[0].Origin,
 		Subject: f.subject, Fix: cmp.Or(f.fix, r.Fix), Missing: f.missing}
 	if out.Severity == Error && r.FailsAt == Start && len(items) == 1 {

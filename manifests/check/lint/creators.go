@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -37,6 +38,73 @@ func (s *state) mayCreate(r reference) *item {
 	return nil
 }
 
+// supplier returns a workload, in any namespace, that has the right to create an object and shows that it deals with it; nil if
+// there is none. The right alone says little, because many operators may create any Secret or CRD.
+func (s *state) supplier(id manifests.ID, words ...string) *workload {
+	named, broad := s.Creators(id)
+	for _, w := range s.Workloads {
+		allowed := named[w.Account()] || w.ID.Group == index.Job.Group && broad[w.Account()]
+		if allowed && !createsNoOthers(w) && s.mentions(w, id, words) {
+			return w
+		}
+	}
+	return nil
+}
+
+// mentions reports whether the name, the commands or the ConfigMaps of a workload have one of the words. A workload that cannot
+// start without the object does not count.
+func (s *state) mentions(w *workload, id manifests.ID, words []string) bool {
+	texts := []string{w.ID.Name}
+	for _, x := range containers(w) {
+		texts = append(texts, kinds.CommandLine(x.raw)...)
+	}
+	for _, r := range s.refs {
+		if r.from != w.Item {
+			continue
+		}
+		if r.to == id && !r.optional {
+			return false
+		}
+		if config := s.Get(r.to); config != nil && config.Is(index.ConfigMap) {
+			texts = slices.AppendSeq(texts, maps.Values(nested.StringMap(config.Raw, "data")))
+		}
+	}
+	return text.ContainsAny(strings.Join(texts, " "), words...)
+}
+
+// crdSupplier returns a workload that may create the CRDs of an API group when it runs, or nil.
+func (s *state) crdSupplier(group string) *workload {
+	first, _, custom := strings.Cut(group, ".")
+	if !custom {
+		return nil
+	}
+	project, _, _ := strings.Cut(tool(group), ".")
+	words := []string{group, first + "-crd"}
+	if !strings.HasSuffix(project, "k8s") { // the projects of Kubernetes share their domains
+		words = append(words, project+"-")
+	}
+	return s.supplier(manifests.NewID(index.CRD, "", ""), words...)
+}
+
+// feedsPods reports whether pods wait for a Secret that is made with an object, such as a secret store or an issuer.
+func (s *state) feedsPods(it *item) bool {
+	users := map[manifests.ID]bool{}
+	for _, r := range s.refs {
+		if r.declared && s.target(r.to) == it {
+			users[r.from.ID] = true
+		}
+	}
+	return slices.ContainsFunc(s.refs, func(r reference) bool {
+		maker, _ := s.produced.Maker(r.to)
+		return users[maker] && !r.soft && r.holdsPods()
+	})
+}
+
+// holdsPods reports whether the reference is one of pods that a cluster needs.
+func (r reference) holdsPods() bool {
+	return plainPods(r.from) && !r.optional && whyNotNeeded(r.from) == ""
+}
+
 // manualJob returns a Job with an account of its own that was left out of the Application of a pod that lacks a Secret; the
 // zero ID if there is none. A run does not start such a Job, so it counts only where steps outside of Git are assumed.
 func manualJob(c *checker, r reference) manifests.ID {
@@ -62,12 +130,16 @@ func (s *state) creatorBeside(r reference) *workload {
 		together := w.Origin.Unit == r.from.Origin.Unit && (inRelease || isJob)
 		beside := together || w.ID.Namespace == r.to.Namespace
 		allowed := named[w.Account()] || isJob && broad[w.Account()]
-		ruledOut := slices.ContainsFunc(kinds.Controllers(), func(op *kinds.Controller) bool { return op.CreatesNoOthers && runs(w, op) })
-		if beside && allowed && !ruledOut && runsBefore(w, r.from) {
+		if beside && allowed && !createsNoOthers(w) && runsBefore(w, r.from) {
 			return w
 		}
 	}
 	return nil
+}
+
+// createsNoOthers reports whether the file of a product lists all that a workload creates.
+func createsNoOthers(w *workload) bool {
+	return slices.ContainsFunc(kinds.Controllers(), func(op *kinds.Controller) bool { return op.CreatesNoOthers && runs(w, op) })
 }
 
 // runsBefore reports whether a workload can run while the pods of an object, which may be the workload itself, wait.

@@ -39,6 +39,8 @@ type Finding struct {
 	Repeats int `json:"repeats,omitempty"`
 	// Excusable is true if a part that was not checked may have what is missing.
 	Excusable bool `json:"-"`
+	// Decisive is true if pods do not start unless a new cluster has the subject, and little suggests that it does.
+	Decisive bool `json:"-"`
 	// Limit is set if each new cluster uses up a part of it.
 	Limit *kinds.Limit `json:"limit,omitempty"`
 	// Fingerprint depends only on rule, object and subject. It does not change when the object
@@ -146,7 +148,7 @@ func (f Finding) cause() string {
 		cause = f.Subject[strings.LastIndex(f.Subject, " ")+1:] // the row of the table
 	case f.Subject != "" && (f.Unchecked() || f.Rule == "invalid-manifest" || strings.HasPrefix(f.Rule, "missing-")):
 		cause = f.Subject
-	case f.Rule == "quota-needs-resources": // a container often lacks all of them
+	case f.Rule == "quota-needs-resources", f.Rule == "invalid-image": // the containers of a pod often have the same fault
 		cause = f.Object.String()
 	case f.Rule == "invalid-manifest" && f.Origin.File != "": // a template or a base that is rendered several times
 		// The Applications of one ApplicationSet have the same origin, so the reason counts too.
@@ -157,7 +159,7 @@ func (f Finding) cause() string {
 		cause = f.Origin.Unit
 	case f.Rule == "image-from-own-registry":
 		cause, _, _ = strings.Cut(f.Subject, "/")
-	case f.Rule == "sync-wave-contradiction", f.Rule == "retired-operator-api":
+	case f.Rule == "sync-wave-contradiction", f.Rule == "retired-operator-api", f.Rule == "conversion-without-backend":
 		cause = f.Subject
 	}
 	return strings.Join([]string{f.Rule, string(f.Severity), cause}, "\x00")

@@ -3,12 +3,10 @@ package lint
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -69,6 +67,16 @@ func ownSources(c *checker) {
 	all.report(c)
 }
 
+// preloadedImages finds images that the kubelet never pulls.
+func preloadedImages(c *checker) {
+	for _, u := range c.imageUses {
+		if it := c.Get(u.Object); it != nil && u.Preloaded() && whyNotNeeded(it) == "" {
+			c.report(it, finding{rule: "image-never-pulled", subject: "image " + u.Image, decisive: true,
+				message: fmt.Sprintf("image %s of %s has the pull policy Never", u.Image, u.In)})
+		}
+	}
+}
+
 // imageNames finds images whose name the kubelet refuses.
 func imageNames(c *checker) {
 	for _, u := range c.imageUses {
@@ -79,7 +87,7 @@ func imageNames(c *checker) {
 		}
 		// A finding would take {} for the names of its objects.
 		quoted := strings.ReplaceAll(strconv.Quote(c.in.Private.Scrub(u.Image)), "{}", "{ }")
-		if slices.ContainsFunc(c.in.Faults, func(f manifests.Problem) bool { return f.Unchecked() && f.InComponents }) {
+		if unreadComponent(c) {
 			u.Caveat = cmp.Or(u.Caveat, "a remote component that was not read may replace it")
 		}
 		c.report(it, finding{

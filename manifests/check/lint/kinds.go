@@ -112,7 +112,11 @@ func undefined(c *checker, it *item) (finding, bool) {
 	}
 	// If a chart probably has the CRD, one finding for the kind is enough.
 	by := c.definedBy(it.ID.Group)
-	return finding{rule: "missing-definition", by: by, once: by != nil, message: "the CRD of {} is missing"}, true
+	f := finding{rule: "missing-definition", by: by, once: by != nil, message: "the CRD of {} is missing"}
+	if w := c.crdSupplier(it.ID.Group); w != nil {
+		f.caveat = w.ID.String() + " may create it"
+	}
+	return f, true
 }
 
 // hasVersion reports whether a supported release has this version of a built-in kind.

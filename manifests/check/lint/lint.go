@@ -89,7 +89,7 @@ var checks = []func(*checker){
 	nextAPIs, removedFields, settings,
 	missingReferences, missingKeys, defaultStorage, dependsOn,
 	webhooks, apiServices, conversions,
-	registries, imageNames,
+	registries, imageNames, preloadedImages,
 	retiredSources, operatorAPIs,
 	waves, cycles, besideRelease, startChecks,
 	invalidObjects, listKeys, sizes,

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -147,9 +148,12 @@ func missingReferences(c *checker) {
 			missing: r.to,
 			by:      likeliest(by, r.to.Name),
 			message: fmt.Sprintf("%s %s, which is missing", r.how, r.to),
-			caveat:  whyMayExist(c, e, r),
 		}
-		if r.soft {
+		var unfounded bool
+		f.caveat, unfounded = whyMayExist(c, e, r)
+		// The soft references of pods are their pull Secrets, which only public images do without.
+		f.decisive = r.holdsPods() && (unfounded || r.soft && f.caveat == "")
+		if r.soft && !c.feedsPods(r.from) {
 			f.severity = e.soft
 		}
 		if r.guessed && f.severity == "" {
@@ -167,21 +171,29 @@ func missingReferences(c *checker) {
 	}
 }
 
-// whyMayExist returns why a missing object may exist anyway, or an empty string.
-func whyMayExist(c *checker, e expectation, r reference) string {
+// whyMayExist returns why a missing object may exist anyway, or an empty string. The guess is unfounded if nothing but a right or
+// a similar name connects the object with what may create it.
+func whyMayExist(c *checker, e expectation, r reference) (why string, unfounded bool) {
 	switch {
 	case e.caveat != nil && e.caveat(r.to):
-		return "some providers install it"
+		return "some providers install it", false
 	case c.mayComeWithOpenShift(r.to):
-		return "OpenShift or an operator may create it"
+		return "OpenShift or an operator may create it", false
+	}
+	word := r.to.Name
+	if r.to.Namespace == "" { // a class is usually named after its product
+		word, _, _ = strings.Cut(word, "-")
+	}
+	if w := c.supplier(r.to, word); w != nil && runsBefore(w, r.from) {
+		return w.ID.String() + " may create it", false
 	}
 	if by := c.mayCreate(r); by != nil {
-		return by.ID.String() + " may create it"
+		return by.ID.String() + " may create it", by.Origin.Unit != r.from.Origin.Unit
 	}
 	if job := manualJob(c, r); job.Name != "" {
-		return job.String() + " may create it when a user syncs the Application"
+		return job.String() + " may create it when a user syncs the Application", false
 	}
-	return ""
+	return "", false
 }
 
 // missingKeys reports references to missing keys of rendered Secrets and ConfigMaps.
@@ -192,7 +204,7 @@ func missingKeys(c *checker) {
 			continue
 		}
 		if !slices.Contains(dataKeys(target), r.key) {
-			f := finding{rule: "missing-key", subject: r.to.String() + " " + r.key, missing: r.to, by: c.unreadBases(),
+			f := finding{rule: "missing-key", subject: r.to.String() + " " + r.key, missing: r.to, by: unreadBases(c, target),
 				message: fmt.Sprintf("%s key %s of %s (%s), which has no such key", r.how, r.key, target.ID, target.Origin)}
 			if r.guessed {
 				f.severity = Warning

@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // reference is a dependency of an object on another object.
@@ -41,8 +42,8 @@ type reader struct {
 }
 
 func (r reader) add(gk schema.GroupKind, namespace, name, how string, options ...func(*reference)) {
-	if name == "" || strings.ContainsAny(name, "${}") {
-		return // the name contains a variable that is not replaced yet
+	if name == "" || strings.ContainsAny(name, "${}") || strings.HasPrefix(name, render.Ciphertext) {
+		return // the name is encrypted, or contains a variable that is not replaced yet
 	}
 	ref := reference{from: r.from, how: how, to: manifests.NewID(gk, namespace, name)}
 	for _, o := range options {

@@ -2,6 +2,7 @@ package lint
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -100,7 +101,7 @@ func retiredAddresses(c *checker, it *item) {
 	}
 	check := func(field, address, chart string) {
 		row, found := retired.Builtin().URL(address, chart)
-		if found && !mirroredAddress(c, address) && !c.in.Sources.Served[retired.Normalize(address)] {
+		if found && !downloadFailed(c, address) && !mirroredAddress(c, address) && !c.in.Sources.Served[retired.Normalize(address)] {
 			// The address can contain credentials, so only the row names it.
 			reportRetired(c, it, row, field, "the address in "+field, caveat)
 		}
@@ -118,6 +119,14 @@ func retiredAddresses(c *checker, it *item) {
 		object := it.Raw
 		check(string(facts.Repository), nested.String(object, facts.Repository.Fields()...), nested.String(object, facts.Chart.Fields()...))
 	}
+}
+
+// downloadFailed reports whether an address already has an error, which quotes the table.
+func downloadFailed(c *checker, address string) bool {
+	return slices.ContainsFunc(c.in.Faults, func(f manifests.Problem) bool {
+		fetch, unfetched := errors.AsType[*manifests.FetchError](f.Err)
+		return unfetched && !f.Unchecked() && retired.Normalize(fetch.URL) == retired.Normalize(address)
+	})
 }
 
 // mirroredAddress reports whether a mirror replaces an address.

@@ -122,6 +122,11 @@
   fix: Mirror the image to a registry outside the cluster, or load it onto the nodes.
   basis: An object of the same cluster serves exactly the host of the image.
   failsAt: start
+- id: image-never-pulled
+  severity: warning
+  title: An image must already be on the node
+  why: The image was loaded onto the nodes of the running cluster. A new node does not have it, and the pods do not start.
+  fix: Push the image to a registry, and change the pull policy. If every new node has the image, ignore this finding.
 - id: ingress-blocks-webhook
   severity: note
   title: A NetworkPolicy blocks the API server from a backend

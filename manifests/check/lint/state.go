@@ -125,11 +125,18 @@ func (s *state) findOpaque(faults []manifests.Problem) {
 	}
 }
 
-// unreadBases returns the remote bases and components that were not read. Their generators can merge with local ones.
-func (s *state) unreadBases() []*item {
-	return where(s.opaque, func(it *item) bool {
-		return it.ID.Kind == "Path" && slices.Contains(render.KustomizationNames, path.Base(it.ID.Name))
-	})
+// unreadBases returns the remote bases and components that were not read and may add keys to an object. A component can patch any
+// object. A base can only have the object that a local generator merges with.
+func unreadBases(c *checker, target *item) []*item {
+	isKustomization := func(file string) bool { return slices.Contains(render.KustomizationNames, path.Base(file)) }
+	if !isKustomization(target.Origin.File) && !unreadComponent(c) {
+		return nil
+	}
+	return where(c.opaque, func(it *item) bool { return it.ID.Kind == "Path" && isKustomization(it.ID.Name) })
+}
+
+func unreadComponent(c *checker) bool {
+	return slices.ContainsFunc(c.in.Faults, func(f manifests.Problem) bool { return f.Unchecked() && f.InComponents })
 }
 
 // where returns the items that meet a condition; nil if there are none.

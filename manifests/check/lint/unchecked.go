@@ -48,8 +48,12 @@ func sharedCause(obstacle manifests.Obstacle) string {
 	return ""
 }
 
-// emptyDefinitions reports the definitions in Input.Empty. Whether one is meant to be empty is unknown, except for a root.
+// emptyDefinitions reports the definitions in Input.Empty. Whether one is meant to be empty is unknown, except for a
+// root without which Argo CD deploys nothing.
 func emptyDefinitions(c *checker) {
+	hasFullRoot := slices.ContainsFunc(c.OfKind(index.Application), func(it *item) bool {
+		return c.units[it.Origin.Unit].Definition.GroupKind() == index.Application
+	})
 	for _, o := range c.in.Empty {
 		it := c.Get(o.ID())
 		written := it != nil
@@ -61,7 +65,7 @@ func emptyDefinitions(c *checker) {
 		inChart := strings.Contains("/"+o.Origin.File, "/templates/") // then the chart is the root
 		isRoot := written && inPath && it.Is(index.Application) && !inChart
 		switch {
-		case isRoot && !nested.Bool(it.Spec, "syncPolicy", "automated", "allowEmpty"):
+		case isRoot && !hasFullRoot && !nested.Bool(it.Spec, "syncPolicy", "automated", "allowEmpty"):
 			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})
 		case it.Is(index.ApplicationSet) && !slices.ContainsFunc(nested.Maps(it.Spec, "generators"), mayGenerate): // it is switched off
 		case it.Is(index.ApplicationSet):

@@ -31,7 +31,7 @@ func webhook(c *checker, it *item, w map[string]any) {
 	b, problem := backendOf(c, ref)
 	if problem != "" {
 		c.report(it, finding{rule: "webhook-without-backend", severity: severity, subject: name, by: mayBringBackend(c, b),
-			message: fmt.Sprintf("webhook %s is answered through %s", name, problem)})
+			caveat: mayLabelPods(c, b), message: fmt.Sprintf("webhook %s is answered through %s", name, problem)})
 	}
 	if uncertified(c, it, w) && c.brings(b.namespace) == nil {
 		c.report(it, finding{rule: "webhook-without-ca", severity: severity, subject: name,

@@ -18,6 +18,8 @@ type TemplateError struct {
 	Message string
 	// Syntax is true if the template cannot be parsed, so that no values can make it render.
 	Syntax bool
+	// LookedUp is true if the chart had asked the cluster for objects that Request.Lookup cannot find.
+	LookedUp bool
 
 	cause error
 }

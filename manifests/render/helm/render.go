@@ -242,7 +242,11 @@ func (j *job) templates(now time.Time, out *output) error {
 	out.Templates, err = e.Render(c, merged)
 	out.Missed = observed.missed // also after an error, because a chart can fail without them
 	if err != nil {
-		return j.failed(c, err)
+		err = j.failed(c, err)
+		if template, ok := errors.AsType[*TemplateError](err); ok {
+			template.LookedUp = len(observed.lookups) > len(observed.missed)
+		}
+		return err
 	}
 	size := int64(0)
 	for _, text := range out.Templates {
