@@ -9,7 +9,6 @@ kinds:
     backupServers: [spec.configuration.endpointURL, spec.backup.barmanObjectStore.endpointURL, spec.externalClusters.barmanObjectStore.endpointURL]
   - match: ["*.postgresql.cnpg.io"]
     readsSecrets: true
-    derivesSecrets: true
   - match: ["*.barmancloud.cnpg.io"]
     readsSecrets: true
   # A recovery reads the store. While the plugin is enabled, it also deletes what is older than the retention.
@@ -208,6 +207,14 @@ kinds:
       - {kind: Secret, names: ["{metadata.name}-app"]}
       - {kind: Secret, names: ["{metadata.name}-superuser"]}
       - {kind: Secret, names: ["{metadata.name}-ca"]}
+      - {kind: Secret, names: ["{metadata.name}-server"]}
+      - {kind: Secret, names: ["{metadata.name}-replication"]}
+  - match: [Pooler.postgresql.cnpg.io]
+    creates:
+      - {kind: Secret, names: ["{spec.cluster.name}-pooler"]}
+  - match: [DatabaseRole.postgresql.cnpg.io]
+    creates:
+      - {kind: Secret, names: ["{metadata.name}-client-cert"]}
   - match: [ScheduledBackup.postgresql.cnpg.io]
     drill:
       set: {spec: {suspend: true}}
