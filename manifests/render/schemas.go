@@ -12,7 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
-	"sigs.k8s.io/kustomize/api/provider"
+	"sigs.k8s.io/kustomize/kyaml/kio"
 
 	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -125,13 +125,15 @@ func withPlaceholders(data []byte, digest [sha256.Size]byte) []byte {
 
 // decoded returns the objects of a file as kustomize reads them; nil if it cannot.
 func decoded(data []byte) (objects []map[string]any) {
-	resources, err := provider.NewDefaultDepProvider().GetResourceFactory().SliceFromBytes(data)
+	// To resolve anchors, kustomize copies each map twice for each level above it. Only a merge key makes that matter.
+	reader := kio.ByteReader{Reader: bytes.NewReader(data), OmitReaderAnnotations: true, AnchorsAweigh: bytes.Contains(data, []byte("<<"))}
+	nodes, err := reader.Read()
 	if err != nil {
 		return nil
 	}
-	for _, res := range resources {
+	for _, node := range nodes {
 		var content map[string]any
-		if text, err := res.MarshalJSON(); err != nil || utiljson.Unmarshal(text, &content) != nil {
+		if text, err := node.MarshalJSON(); err != nil || utiljson.Unmarshal(text, &content) != nil {
 			return nil
 		}
 		objects = append(objects, content)

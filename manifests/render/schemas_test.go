@@ -56,6 +56,8 @@ func TestSchemasAreOmittedOnlyIfThatChangesNothing(t *testing.T) {
 		"a replacement": {"kustomization.yaml": "replacements: [{source: {kind: CustomResourceDefinition, fieldPath: spec.versions.0.schema}, " +
 			"targets: [{select: {kind: ConfigMap}, fieldPaths: [data]}]}]\n"},
 		"an anchor within": {"base/all.yaml": strings.Replace(strings.Replace(definition, "size: {", "size: &size {", 1), "served: true", "other: *size", 1)},
+		"an alias within":  {"base/all.yaml": strings.Replace(definition, "size: {", "a: &a {title: a}\n          b: *a\n          size: {", 1)},
+		"a merge within":   {"base/all.yaml": strings.Replace(definition, "size: {", "a: &a {type: string, title: a}\n          size: {<<: *a, ", 1)},
 		"a text like it":   {"base/all.yaml": definition + "binaryData:\n  a: |\n    openAPIV3Schema:\n      text\n"},
 		"line ends of DOS": {"base/all.yaml": strings.ReplaceAll(definition, "\n", "\r\n")},
 	} {
@@ -73,8 +75,9 @@ func TestSchemasAreOmittedOnlyIfThatChangesNothing(t *testing.T) {
 				if got.Digest != reference(t, dir) {
 					t.Fatalf("kustomize builds other objects than %v", got.Objects)
 				}
+				before, _, _ := strings.Cut(f["base/all.yaml"], "apiVersion: v1")
 				for _, o := range got.Objects {
-					if o.GetName() == "after" && o.Origin.Line != 21 {
+					if o.GetName() == "after" && o.Origin.Line != strings.Count(before, "\n")+1 {
 						t.Errorf("%s is at %s", o.ID(), o.Origin)
 					}
 					clear(firstSchema(o.Object)) // callers may change what they get
