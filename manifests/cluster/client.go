@@ -117,7 +117,12 @@ func (c *Client) Apply(ctx context.Context, w Write) (*unstructured.Unstructured
 	r := c.writer.Patch(types.ApplyYAMLPatchType).
 		AbsPath(w.Resource.path(w.Namespace, w.Name)).
 		Param("force", "true")
-	return c.send(ctx, r, w)
+	// Server-side apply rejects unknown fields in every mode. The strict one also parses the body again, to find duplicate
+	// keys, which Body cannot write. That is slow for the large schemas of a CRD.
+	if w.Resource.Group == "apiextensions.k8s.io" {
+		return c.send(ctx, r, w, metav1.FieldValidationIgnore)
+	}
+	return c.send(ctx, r, w, metav1.FieldValidationStrict)
 }
 
 // Create sends one create request. Use it for objects that the API accepts but server-side
@@ -126,7 +131,7 @@ func (c *Client) Create(ctx context.Context, w Write) (*unstructured.Unstructure
 	r := c.writer.Post().
 		AbsPath(w.Resource.path(w.Namespace, "")).
 		SetHeader("Content-Type", runtime.ContentTypeJSON)
-	return c.send(ctx, r, w)
+	return c.send(ctx, r, w, metav1.FieldValidationStrict)
 }
 
 // Replace sends one update request.
@@ -134,17 +139,17 @@ func (c *Client) Replace(ctx context.Context, w Write) (*unstructured.Unstructur
 	r := c.writer.Put().
 		AbsPath(w.Resource.path(w.Namespace, w.Name)).
 		SetHeader("Content-Type", runtime.ContentTypeJSON)
-	return c.send(ctx, r, w)
+	return c.send(ctx, r, w, metav1.FieldValidationStrict)
 }
 
-func (c *Client) send(ctx context.Context, r *rest.Request, w Write) (*unstructured.Unstructured, error) {
+func (c *Client) send(ctx context.Context, r *rest.Request, w Write, validation string) (*unstructured.Unstructured, error) {
 	if err := w.validate(); err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
 	r.Param("fieldManager", w.Manager).
-		Param("fieldValidation", metav1.FieldValidationStrict).
+		Param("fieldValidation", validation).
 		MaxRetries(0).
 		Body(w.Body)
 	if w.DryRun {
