@@ -153,8 +153,10 @@ func missingReferences(c *checker) {
 		f.caveat, unfounded = whyMayExist(c, e, r)
 		// The soft references of pods are their pull Secrets, which only public images do without.
 		f.decisive = r.holdsPods() && (unfounded || r.soft && f.caveat == "")
-		if r.soft && !c.feedsPods(r.from) {
+		if r.soft {
 			f.severity = e.soft
+			// No error, because the first credential is often created with the cluster, for example by Terraform.
+			f.decisive = f.decisive || c.feedsPods(r.from)
 		}
 		if r.guessed && f.severity == "" {
 			f.severity = Warning
