@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
@@ -112,7 +113,6 @@ func (t *Trial) account() {
 	if len(t.Paths) == 0 && !t.FirstOnly && t.base == nil {
 		t.warnOfIdle(idle, used, len(idle) > 2*deployed)
 		t.nameAside()
-		t.nameLeftovers()
 		t.admitGuess()
 	}
 }
@@ -151,6 +151,27 @@ func (t *Trial) accountFor(name string, unknown map[string]string) File {
 	return f
 }
 
+// noteEmpty turns the finding about an empty Application into a note if its directory has no manifests at any depth. Then it
+// is empty on purpose, and nothing is unknown.
+func noteEmpty(now checked, files fs.FS, survey *entry.Survey) {
+	if now.Expanded == nil {
+		return
+	}
+	for _, o := range now.Expanded.Empty {
+		dir := path.Clean("./" + nested.String(o.Object, "spec", "source", "path"))
+		isRoot := slices.Contains(now.target.Paths, o.Origin.Unit) // the real one may be elsewhere
+		if _, err := fs.Stat(files, dir); err != nil || isRoot || survey.Has(dir) {
+			continue
+		}
+		for i, f := range now.Report.Findings {
+			if f.Unchecked() && f.Object == o.ID() && len(f.Also) == 0 {
+				f.Severity, f.Why, f.Fix = lint.Note, "Argo CD deploys nothing for it.", "None, if that is intended."
+				now.Report.Findings[i] = f
+			}
+		}
+	}
+}
+
 // pointToIdle changes the advice for missing objects that an idle file has.
 func (t *Trial) pointToIdle(idle map[string]bool) {
 	for _, c := range t.Clusters {
@@ -186,21 +207,16 @@ func (t *Trial) warnOfIdle(idle, used map[string]bool, most bool) {
 	}
 }
 
-// nameAside names the directories that were left out for their names, unless a cluster has read them.
+// nameAside names the directories that were left out for their names, and the leftovers, unless a cluster has read them.
 func (t *Trial) nameAside() {
-	unread := slices.DeleteFunc(slices.Clone(t.survey.Aside()), func(dir string) bool {
+	settled := func(dir string) bool {
 		return !entry.Within(dir, t.Tree.Dir) || slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.covers(dir) })
-	})
+	}
+	unread := slices.DeleteFunc(slices.Clone(t.survey.Aside()), settled)
 	if len(unread) > 0 {
 		t.Say("Nothing refers to the manifests in %s. To check them alone, run refloat try DIR.", redact.Printable(some(unread)))
 	}
-}
-
-// nameLeftovers names the definitions that were taken for leftovers, because one of them may be a real cluster.
-func (t *Trial) nameLeftovers() {
-	skipped := slices.DeleteFunc(slices.Clone(t.survey.Leftovers), func(p string) bool {
-		return !entry.Within(p, t.Tree.Dir) || slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.covers(p) })
-	})
+	skipped := slices.DeleteFunc(slices.Clone(t.survey.Leftovers), settled)
 	if len(skipped) > 0 && len(t.config.Clusters) == 0 {
 		t.Say("Skipped as leftovers, because no root deploys them: %s. If you apply one by hand, check it with --path.",
 			redact.Printable(some(skipped)))

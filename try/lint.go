@@ -298,6 +298,7 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	for _, s := range t.config.Assume.Secrets {
 		now.Report.Needs = append(now.Report.Needs, lint.Need{What: "Secret " + s + ", as " + repoconfig.File + " says"})
 	}
+	noteEmpty(now, t.current.FS, t.survey)
 	doubted := now.doubtBeside()
 	stuck := slices.ContainsFunc(now.Report.Findings, func(f lint.Finding) bool { return f.Rule == lint.BesideRelease })
 	if stuck && len(t.survey.Unread) == 0 { // another tool may install the CRD first

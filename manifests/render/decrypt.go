@@ -86,14 +86,14 @@ func (r *renderer) open(i *item) error {
 // EncryptedData is the subject of the warning about a Secret or ConfigMap that was skipped for ErrFullyEncrypted.
 const EncryptedData = "encrypted data"
 
-// skipEncrypted warns that an item is left out for ErrFullyEncrypted. The names of its fields are still readable.
-func (r *renderer) skipEncrypted(i item) {
+// leftOut returns the warning for an item that is skipped for ErrFullyEncrypted. The names of its fields are still readable.
+func (i item) leftOut() manifests.Problem {
 	p := manifests.ProblemAt(manifests.NotChecked, manifests.Origin{File: i.file, Line: i.line}, fmt.Errorf("this object %w", ErrFullyEncrypted))
 	p.Fix = "Encrypt only data and stringData (encrypted_regex), so that the rest can be checked."
 	if i.content["data"] != nil || i.content["stringData"] != nil {
 		p.Subject = EncryptedData
 	}
-	r.warnings.add(p)
+	return p
 }
 
 func (i item) because(err error) error {

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"slices"
 	"path"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -169,7 +169,7 @@ func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 	}
 	i := item{file: o.Origin.File, line: o.Origin.Line, content: content}
 	if err := s.r.open(&i); errors.Is(err, ErrFullyEncrypted) {
-		s.r.skipEncrypted(i)
+		s.r.warnings.add(i.leftOut())
 		return manifests.Object{}, nil
 	} else if err != nil {
 		return manifests.Object{}, err

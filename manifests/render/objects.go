@@ -97,7 +97,7 @@ func (i item) fault(format string, args ...any) error {
 // expand returns the object of an item, or the items of a List.
 func (r *renderer) expand(i item) ([]manifests.Object, error) {
 	if err := r.open(&i); errors.Is(err, ErrFullyEncrypted) {
-		r.skipEncrypted(i)
+		r.warnings.add(i.leftOut())
 		return nil, nil
 	} else if err != nil {
 		return nil, err

@@ -194,6 +194,12 @@ func (v *Survey) Manifests() (paths []string) {
 	return append(paths, v.sources...)
 }
 
+// Has reports whether a directory has manifests or files of other tools, at any depth.
+func (v *Survey) Has(dir string) bool {
+	inside := func(name string) bool { return Within(name, dir) }
+	return slices.ContainsFunc(slices.Concat(v.Manifests(), v.scanner.foreign), inside)
+}
+
 // Aside returns the directories with manifests that were not searched for clusters because of their names, such as docs.
 func (v *Survey) Aside() []string { return v.scanner.aside }
 

@@ -39,8 +39,7 @@ func assume(c *checker) (needs []Need) {
 	if c.in.Assume == nil {
 		return nil
 	}
-	needs = noteSecretValues(c)
-	if c.in.Stripped && len(needs) == 0 && !anySOPSKey(c) && len(gitops.SOPSKeys(c.in.Given).Names()) == 0 {
+	if c.in.Stripped && !anySOPSKey(c) && len(gitops.SOPSKeys(c.in.Given).Names()) == 0 {
 		needs = append(needs, someSOPSKey)
 	}
 	if openshift.Declared(c.known) {
@@ -54,6 +53,9 @@ func assume(c *checker) (needs []Need) {
 		}
 		return need.What != ""
 	})
+	if needsKey := noteSecretValues(c); needsKey && !slices.Contains(needs, someSOPSKey) {
+		needs = append(needs, someSOPSKey)
+	}
 	if slices.ContainsFunc(needs, func(n Need) bool { return n.Key && n.Object.Name != "" }) {
 		needs = text.Without(needs, someSOPSKey)
 	}

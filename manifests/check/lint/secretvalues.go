@@ -18,8 +18,8 @@ func explaining(parts []*item, missing manifests.ID) []*item {
 }
 
 // noteSecretValues turns the findings about values that are secret by design into notes, which are no gaps: encrypted data,
-// and variables that an object of the repository provides. It returns the key that the former need.
-func noteSecretValues(c *checker) (needs []Need) {
+// and variables that an object of the repository provides. It reports whether there is encrypted data.
+func noteSecretValues(c *checker) (needsKey bool) {
 	// The placeholder of a variable may be the reason that something seems to be missing.
 	doubtful := slices.ContainsFunc(c.found, func(f Finding) bool { return f.Excusable && f.Severity.AtLeast(Warning) })
 	for i, f := range c.found {
@@ -30,10 +30,10 @@ func noteSecretValues(c *checker) (needs []Need) {
 		switch {
 		case !f.Unchecked():
 		case f.Subject == render.EncryptedData:
-			c.found[i].Severity, needs = Note, []Need{someSOPSKey}
+			c.found[i].Severity, needsKey = Note, true
 		case provided && !doubtful && !slices.ContainsFunc(c.in.Faults, forChart):
 			c.found[i].Severity, c.found[i].Fix = Note, "None. To check the real values, pass them with --bootstrap-file."
 		}
 	}
-	return needs
+	return needsKey
 }
