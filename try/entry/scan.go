@@ -103,14 +103,15 @@ func (s *scanner) scan(dir string, inner bool) {
 	if has("gotk-sync.yaml") {
 		s.synced = append(s.synced, path.Dir(dir))
 	}
+	isChart := has("Chart.yaml")
 	if i := slices.IndexFunc(render.KustomizationNames, has); i >= 0 {
 		inner = s.kustomization(path.Join(dir, render.KustomizationNames[i]), inner) || inner
-	} else if has("Chart.yaml") {
+	} else if isChart {
 		s.chart(dir, inner)
 		entries = slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return e.IsDir() })
 	}
 	for _, e := range entries {
-		s.entry(path.Join(dir, e.Name()), e, inner, has("Chart.yaml"))
+		s.entry(path.Join(dir, e.Name()), e, inner, isChart)
 	}
 }
 
