@@ -208,6 +208,7 @@ func (t *Trial) warnOfIdle(idle, used map[string]bool, most bool) {
 }
 
 // nameAside names the directories that were left out for their names, and the leftovers, unless a cluster has read them.
+// A leftover is a gap, because it may be a real cluster.
 func (t *Trial) nameAside() {
 	settled := func(dir string) bool {
 		return !entry.Within(dir, t.Tree.Dir) || slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.covers(dir) })
@@ -217,9 +218,15 @@ func (t *Trial) nameAside() {
 		t.Say("Nothing refers to the manifests in %s. To check them alone, run refloat try DIR.", redact.Printable(some(unread)))
 	}
 	skipped := slices.DeleteFunc(slices.Clone(t.survey.Leftovers), settled)
-	if len(skipped) > 0 && len(t.config.Clusters) == 0 {
-		t.Say("Skipped as leftovers, because no root deploys them: %s. If you apply one by hand, check it with --path.",
-			redact.Printable(some(skipped)))
+	if len(skipped) == 0 || len(t.config.Clusters) > 0 {
+		return
+	}
+	t.Say("Skipped as leftovers: %s. If you apply one, check it with --path. If not, list your clusters with refloat try --init.",
+		redact.Printable(some(skipped)))
+	for _, c := range t.Clusters {
+		if c.Verdict == Probably {
+			c.Gaps = append(c.Gaps, "what looks like a leftover was not checked")
+		}
 	}
 }
 

@@ -26,7 +26,8 @@ type Survey struct {
 	Aliases []string
 	// Guessed is true if no root of Flux or Argo CD tells which manifests form a cluster.
 	Guessed bool
-	// Leftovers are the definitions that no root deploys, and that count for no cluster because another root is more likely.
+	// Leftovers are the definitions that count for no cluster because another root is more likely. One may still be the root of
+	// a real cluster. Mere copies of deployed definitions are not among them.
 	Leftovers []string
 
 	scanner *scanner
@@ -84,8 +85,9 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 	survey := &Survey{Aliases: s.aliases(remotes), scanner: s, graph: g}
 	elsewhere := func(e *entry) bool { return !e.uses(dir) }
 	synced, entries := s.fluxClusters(g), g.entries()
-	leftovers := g.leftovers(entries)
-	roots := rooted(slices.DeleteFunc(entries, func(e *entry) bool { return slices.Contains(leftovers, e) }))
+	copies, leftovers := g.leftovers(entries)
+	skipped := func(e *entry) bool { return slices.Contains(copies, e) || slices.Contains(leftovers, e) }
+	roots := rooted(slices.DeleteFunc(entries, skipped))
 	switch {
 	case len(synced) > 0:
 		for _, p := range slices.Concat(synced, g.rootsBeside(synced)) {

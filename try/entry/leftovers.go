@@ -15,12 +15,12 @@ import (
 // leftovers returns the files with definitions that an app of apps has replaced or does not use. They would count as
 // alternatives to that root, or as a part of its cluster.
 //
-// A mere copy of a deployed definition is always a leftover. Other loose definitions are leftovers only if the roots deploy
+// A copy has the names and the paths of deployed definitions. Other loose definitions are leftovers only if the roots deploy
 // more definitions than that, because a cluster can also consist of Applications that are applied one by one.
-func (g graph) leftovers(entries []*entry) []*entry {
-	var roots, copies, loose []*entry
+func (g graph) leftovers(entries []*entry) (copies, loose []*entry) {
+	var roots []*entry
 	var children []*part
-	deployed := sets.New[string]()
+	deployed, paths := sets.New[string](), sets.New[string]()
 	for _, e := range entries {
 		if found := g.children(e); len(found) > 0 {
 			roots, children = append(roots, e), append(children, found...)
@@ -28,26 +28,25 @@ func (g graph) leftovers(entries []*entry) []*entry {
 	}
 	for _, p := range children {
 		deployed.Insert(p.objects...)
+		paths.Insert(p.deploys...)
 	}
-	reached := g.from(children...).reaches
 	for _, e := range entries {
 		sameStage := func(root *entry) bool { return stageOf(e) == "" || stageOf(e) == stageOf(root) }
 		if !e.isLeaf() || slices.Contains(roots, e) || !slices.ContainsFunc(roots, sameStage) {
 			continue
 		}
 		beside := func(root *entry) bool { return path.Dir(root.path) == path.Dir(e.path) }
-		isNew := func(p *part) bool { return !reached[p] }
 		switch {
-		case deployed.HasAll(e.objects...) && !slices.ContainsFunc(g.next[e.part], isNew):
+		case deployed.HasAll(e.objects...) && paths.HasAll(e.deploys...):
 			copies = append(copies, e)
 		case deployed.HasAll(e.objects...), !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path):
 			loose = append(loose, e)
 		}
 	}
 	if len(loose) < len(children) {
-		return append(copies, loose...)
+		return copies, loose
 	}
-	return copies
+	return copies, nil
 }
 
 // children returns the parts with definitions that an entry point deploys, and does not apply itself.
