@@ -58,7 +58,7 @@ func mayBringBackend(c *checker, b backend) []*item {
 
 // mayLabelPods returns a caveat for a Service that selects no pods if a role beside it allows to change pods; otherwise "".
 func mayLabelPods(c *checker, b backend) string {
-	if b.service == nil {
+	if b.service == nil || !selectsUnusedLabel(c, b.service) {
 		return ""
 	}
 	for _, role := range c.OfKind(index.Role, index.ClusterRole) {
@@ -68,6 +68,18 @@ func mayLabelPods(c *checker, b backend) string {
 		}
 	}
 	return ""
+}
+
+// selectsUnusedLabel reports whether a Service selects by a label that no workload in its namespace has. A label that they have
+// with another value is a mistake in the manifests.
+func selectsUnusedLabel(c *checker, service *item) bool {
+	workloads := c.inNamespace[service.ID.Namespace]
+	for key := range nested.StringMap(service.Spec, "selector") {
+		if !slices.ContainsFunc(workloads, func(w *workload) bool { return w.PodLabels.Has(key) }) {
+			return len(workloads) > 0
+		}
+	}
+	return false
 }
 
 // conversions finds CustomResourceDefinitions whose conversion webhook has no backend. Objects
