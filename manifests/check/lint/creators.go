@@ -2,6 +2,7 @@ package lint
 
 import (
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -40,20 +41,20 @@ func (s *state) mayCreate(r reference) *item {
 
 // supplier returns a workload, in any namespace, that has the right to create an object and shows that it deals with it; nil if
 // there is none. The right alone says little, because many operators may create any Secret or CRD.
-func (s *state) supplier(id manifests.ID, words ...string) *workload {
+func (s *state) supplier(id manifests.ID, sign *regexp.Regexp) *workload {
 	named, broad := s.Creators(id)
 	for _, w := range s.Workloads {
 		allowed := named[w.Account()] || w.ID.Group == index.Job.Group && broad[w.Account()]
-		if allowed && !createsNoOthers(w) && s.mentions(w, id, words) {
+		if allowed && !createsNoOthers(w) && s.mentions(w, id, sign) {
 			return w
 		}
 	}
 	return nil
 }
 
-// mentions reports whether the name, the commands or the ConfigMaps of a workload have one of the words. A workload that cannot
+// mentions reports whether the name, the commands or the ConfigMaps of a workload match a pattern. A workload that cannot
 // start without the object does not count.
-func (s *state) mentions(w *workload, id manifests.ID, words []string) bool {
+func (s *state) mentions(w *workload, id manifests.ID, sign *regexp.Regexp) bool {
 	texts := []string{w.ID.Name}
 	for _, x := range containers(w) {
 		texts = append(texts, kinds.CommandLine(x.raw)...)
@@ -69,7 +70,17 @@ func (s *state) mentions(w *workload, id manifests.ID, words []string) bool {
 			texts = slices.AppendSeq(texts, maps.Values(nested.StringMap(config.Raw, "data")))
 		}
 	}
-	return text.ContainsAny(strings.Join(texts, " "), words...)
+	return slices.ContainsFunc(texts, sign.MatchString)
+}
+
+// signOf returns what matches a mention of an object: its whole name, or for a class its first word, which usually names
+// the product.
+func signOf(id manifests.ID) *regexp.Regexp {
+	if strings.HasSuffix(id.Kind, "Class") {
+		product, _, _ := strings.Cut(id.Name, "-")
+		return regexp.MustCompile(`\b` + regexp.QuoteMeta(product) + `\b`)
+	}
+	return regexp.MustCompile(`(^|[^\w-])` + regexp.QuoteMeta(id.Name) + `($|[^\w-])`)
 }
 
 // crdSupplier returns a workload that may create the CRDs of an API group when it runs, or nil.
@@ -79,11 +90,11 @@ func (s *state) crdSupplier(group string) *workload {
 		return nil
 	}
 	project, _, _ := strings.Cut(tool(group), ".")
-	words := []string{group, first + "-crd"}
+	words := []string{regexp.QuoteMeta(group), regexp.QuoteMeta(first) + "-crd"}
 	if !strings.HasSuffix(project, "k8s") { // the projects of Kubernetes share their domains
-		words = append(words, project+"-")
+		words = append(words, regexp.QuoteMeta(project)+"-")
 	}
-	return s.supplier(manifests.NewID(index.CRD, "", ""), words...)
+	return s.supplier(manifests.NewID(index.CRD, "", ""), regexp.MustCompile(`\b(`+strings.Join(words, "|")+`)`))
 }
 
 // feedsPods reports whether pods wait for a Secret that is made with an object, such as a secret store or an issuer.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -182,11 +181,7 @@ func whyMayExist(c *checker, e expectation, r reference) (why string, unfounded 
 	case c.mayComeWithOpenShift(r.to):
 		return "OpenShift or an operator may create it", false
 	}
-	word := r.to.Name
-	if r.to.Namespace == "" { // a class is usually named after its product
-		word, _, _ = strings.Cut(word, "-")
-	}
-	if w := c.supplier(r.to, word); w != nil && runsBefore(w, r.from) {
+	if w := c.supplier(r.to, signOf(r.to)); w != nil && runsBefore(w, r.from) {
 		return w.ID.String() + " may create it", false
 	}
 	if by := c.mayCreate(r); by != nil {
