@@ -83,9 +83,9 @@ func TestImage(t *testing.T) {
 	for want, names := range map[string][]string{
 		"docker.io/bitnami/ gone": {
 			"bitnami/redis:7", "docker.io/bitnami/redis:7", "index.docker.io/bitnami/redis:7", "registry-1.docker.io/bitnami/redis:7",
-			"Docker.IO:443/bitnami/redis:7", "bitnami/redis" + digest, "bitnami/redis:7" + digest, "bitnami/minideb-extras:1",
+			"Docker.IO:443/bitnami/redis:7", "bitnami/minideb-extras:1",
 		},
-		"docker.io/bitnami/ partial":       {"bitnami/kubectl", "bitnami/kubectl:latest", "bitnami/kubectl:latest" + digest},
+		"docker.io/bitnami/ partial":       {"bitnami/kubectl", "bitnami/kubectl:latest", "bitnami/redis" + digest, "bitnami/redis:7" + digest},
 		"docker.io/bitnamilegacy/ frozen":  {"bitnamilegacy/redis:7.2.4-debian-12-r9"},
 		"docker.io/bitnamilegacy/ partial": {"bitnamilegacy/redis:6.2.6-debian-10-r0"},
 		"gcr.io/k8s-staging-* partial":     {"gcr.io/k8s-staging-sig-storage/nfsplugin:v4"},

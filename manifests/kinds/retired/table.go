@@ -36,8 +36,14 @@ func (t *Table) Doubt(r Row, now time.Time) string {
 // if the best row is an exception.
 func (t *Table) Image(name string) (Row, bool) {
 	repository, tag := SplitImage(name)
+	if row, _ := t.find(repository, byDigest, Image); strings.Contains(name, byDigest) && slices.Contains(row.Only, byDigest) {
+		return row, true
+	}
 	return t.find(repository, tag, Image)
 }
+
+// byDigest stands in Row.Only for the images that have a digest. A registry that has only removed tags may still serve them.
+const byDigest = "@"
 
 // URL returns the row for the address of a chart repository or an OCI artifact. An address without a scheme is in
 // an OCI registry. Pass the name of the chart if it is known, because some rows are limited to a few charts.
