@@ -23,6 +23,12 @@ kinds:
         why: a copy of the default queries of CloudNativePG
   - match: [Cluster.postgresql.cnpg.io]
     image: imageName
+    # The operator generates the owner's password only if no Secret is named.
+    needs:
+      - kind: Secret
+        each: [spec.bootstrap.initdb.secret]
+        names: ["{name}"]
+        how: it creates the owner of its database from
     # A new Cluster recovers from the archive in its manifest, and continues it on a new timeline. Another serverName
     # would not last: spec.plugins is an atomic list, so Flux and Argo CD would write the old name back.
     backup:
@@ -405,3 +411,11 @@ object:
   status: {conditions: [{type: Ready, status: "True"}]}
 want:
   health: 'Progressing: it has not written to its archive yet'
+---
+object:
+  apiVersion: postgresql.cnpg.io/v1
+  kind: Cluster
+  metadata: {name: shop, namespace: shop}
+  spec: {bootstrap: {initdb: {secret: {name: owner}}}}
+want:
+  needs: Secret shop/owner
