@@ -152,6 +152,10 @@ func missingReferences(c *checker) {
 		f.caveat, unfounded = whyMayExist(c, e, r)
 		// The soft references of pods are their pull Secrets, which only public images do without.
 		f.decisive = r.holdsPods() && (unfounded || r.soft && f.caveat == "")
+		// Without a plan the provider is unknown, and no list has the classes of every cloud.
+		if c.in.Assume != nil && r.to.GroupKind() == index.StorageClass && f.caveat == "" {
+			f.caveat, f.decisive = "the provider may install it", true
+		}
 		if r.soft {
 			f.severity = e.soft
 			// No error, because the first credential is often created with the cluster, for example by Terraform.
