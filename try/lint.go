@@ -304,6 +304,9 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	if stuck && len(t.survey.Unread) == 0 { // another tool may install the CRD first
 		now.Gaps = append(now.Gaps, "Flux alone would be stuck")
 	}
+	if slices.ContainsFunc(now.Report.Findings, func(f lint.Finding) bool { return f.Rule == lint.TooLargeForArgoCD }) {
+		now.Gaps = append(now.Gaps, "Argo CD alone would be stuck")
+	}
 	tolerated := func(f lint.Finding) bool { return f.Rule == manifests.DuplicateObject && f.Severity != lint.Error }
 	if slices.ContainsFunc(now.Report.Findings, tolerated) {
 		now.Gaps = append(now.Gaps, "of two definitions of an object, only one was checked")

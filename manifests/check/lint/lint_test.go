@@ -67,7 +67,7 @@ func TestSizes(t *testing.T) {
 		Objects: []manifests.Object{application, definition, deployed},
 		Units:   []manifests.Unit{{Name: deployed.Origin.Unit, Definition: application.ID()}},
 	}
-	same(t, ids(t, in), "note last-applied-too-large ConfigMap default/fits")
+	same(t, ids(t, in), "warning last-applied-too-large ConfigMap default/fits")
 	application.Object["spec"] = map[string]any{"syncPolicy": map[string]any{"syncOptions": []any{"ServerSideApply=true"}}}
 	same(t, ids(t, in))
 }

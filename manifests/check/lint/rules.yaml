@@ -163,7 +163,7 @@
   why: Only the running cluster knows where it is. It stays, costs money, and the new cluster starts empty.
   fix: Commit what identifies it.
 - id: last-applied-too-large
-  severity: note
+  severity: warning
   title: An object is too large for client-side apply
   why: The running cluster may have it from when it was smaller. Client-side apply, the default of Argo CD, cannot create it.
   fix: Set the sync option ServerSideApply=true.

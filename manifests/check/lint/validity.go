@@ -85,6 +85,9 @@ const (
 	annotationBytes = 256 << 10
 )
 
+// TooLargeForArgoCD is the rule for an object that Refloat can apply, and Argo CD cannot.
+const TooLargeForArgoCD = "last-applied-too-large"
+
 // sizes reports objects that are too large for etcd or for client-side apply.
 func sizes(c *checker) {
 	for _, it := range c.Items {
@@ -94,7 +97,7 @@ func sizes(c *checker) {
 			c.report(it, finding{rule: "object-too-large", message: fmt.Sprintf(
 				"%s has %d KiB, more than the %d KiB that an API server stores", it.ID, size>>10, etcdBytes>>10)})
 		case size > annotationBytes && appliedClientSide(c, it):
-			c.report(it, finding{rule: "last-applied-too-large", message: fmt.Sprintf(
+			c.report(it, finding{rule: TooLargeForArgoCD, message: fmt.Sprintf(
 				"%s has %d KiB, too large for the annotation of client-side apply", it.ID, size>>10)})
 		}
 	}
