@@ -13,13 +13,14 @@ import (
 var (
 	placeholder = regexp.MustCompile(`\$|\{\{|<.*>|%.*%|__[A-Z0-9_]+__`)
 	hexadecimal = regexp.MustCompile(`^[a-f0-9]{64}$`)
+	// The parser takes a first part with capitals for a host. Without a dot or a port, it is the name of an account.
+	capitalAccount = regexp.MustCompile(`^[^/.:]*[A-Z][^/.:]*/`)
 )
 
-// CheckName returns an error if the kubelet refuses the name of an image. It uses the kubelet's
-// parser. The error continues a sentence about the name and does not quote it.
+// CheckName returns an error if the kubelet refuses the name of an image, or would take an account for a registry. It uses
+// the kubelet's parser. The error continues a sentence about the name and does not quote it.
 func CheckName(name string) error {
-	_, err := reference.ParseNormalizedNamed(name)
-	if err == nil {
+	if valid(name) {
 		return nil
 	}
 	beforeDigest, _, hasDigest := strings.Cut(name, "@")
@@ -44,5 +45,5 @@ func CheckName(name string) error {
 
 func valid(name string) bool {
 	_, err := reference.ParseNormalizedNamed(name)
-	return err == nil
+	return err == nil && !capitalAccount.MatchString(name)
 }

@@ -137,7 +137,7 @@
   title: The name of an image is invalid
   why: The running cluster may have pods from before, or a script replaced the name. On a new one the kubelet refuses it.
   fix: Write the name of a pushed image. If Flux replaces a variable in it, use the path with the Flux Kustomization.
-  basis: The kubelet's own parser refuses the name, and nothing in the manifests replaces it.
+  basis: The kubelet's own parser refuses the name or takes its account for a host, and nothing in the manifests replaces it.
   failsAt: start
 - id: invalid-manifest
   severity: error
