@@ -240,6 +240,22 @@ func TestGarbageForAPack(t *testing.T) {
 	}
 }
 
+// The server offers a commit but fails when it is asked for it. That says nothing about the repository.
+func TestServerErrorForAPack(t *testing.T) {
+	r, _, _, _ := history(t)
+	git := gitHandler(t, r.dir)
+	url := serve(t, http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
+		if req.Method == http.MethodGet {
+			git.ServeHTTP(w, req)
+			return
+		}
+		w.WriteHeader(http.StatusInternalServerError)
+	})) + "/repo.git"
+	if err := mustAs[*manifests.UnreachableError](t, fetchFails(t, Options{URL: url}, "status 500")); !err.Silent() {
+		t.Errorf("the failure is taken for an answer: %v", err)
+	}
+}
+
 // If a server stops in the middle of a pack, the fetch ends at the time limit.
 func TestServerStopsMidway(t *testing.T) {
 	r, _, _, _ := history(t)

@@ -51,32 +51,36 @@ func (r *remote) unreachable(err error) error {
 	return &manifests.UnreachableError{URL: r.display, Reason: reason, Why: why}
 }
 
-// interrupted distinguishes a broken connection from invalid data.
+// interrupted distinguishes a broken connection or a failing server from invalid data.
 func (r *remote) interrupted(err error, doing string) error {
 	var network net.Error
-	if errors.As(err, &network) || r.retryAfter > 0 {
+	var status *githttp.Err
+	if errors.As(err, &network) || errors.As(unwrapped(err), &status) || r.retryAfter > 0 {
 		why, reason := diagnose(err)
 		return &manifests.UnreachableError{URL: r.display, Reason: doing + ": " + reason, Why: why}
 	}
 	return fmt.Errorf("repository %s, %s: %w", r.display, doing, err)
 }
 
-// diagnose returns the reason and a clear sentence for an error of a transport.
-func diagnose(err error) (manifests.Why, string) {
-	// Two error types of go-git do not support errors.As.
-	var (
-		unexpected *plumbing.UnexpectedError
-		permanent  *plumbing.PermanentError
-		known      *reachError
-		refused    httpclient.Refusal
-		status     *githttp.Err
-	)
-	if errors.As(err, &unexpected) {
+// unwrapped removes the two error types of go-git that do not support errors.As.
+func unwrapped(err error) error {
+	if unexpected, ok := errors.AsType[*plumbing.UnexpectedError](err); ok {
 		err = unexpected.Err
 	}
-	if errors.As(err, &permanent) {
+	if permanent, ok := errors.AsType[*plumbing.PermanentError](err); ok {
 		err = permanent.Err
 	}
+	return err
+}
+
+// diagnose returns the reason and a clear sentence for an error of a transport.
+func diagnose(err error) (manifests.Why, string) {
+	var (
+		known   *reachError
+		refused httpclient.Refusal
+		status  *githttp.Err
+	)
+	err = unwrapped(err)
 	switch {
 	case errors.As(err, &known):
 		return known.why, known.text
