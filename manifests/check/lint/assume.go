@@ -144,6 +144,8 @@ func toolIn(c *checker, namespace string) string {
 		case it.ID.Namespace != namespace:
 		case it.Is(index.FluxInstance), namespace == flux.Bootstrap && flux.Owns(it.ID.GroupKind()):
 			return fluxTool.name
+		case syncsRoot(c, it) && c.Find(index.FluxKustomization, flux.Bootstrap, flux.Bootstrap) == nil:
+			return fluxTool.name
 		case (it.Is(index.Application) || it.Is(index.ApplicationSet)) && argoNamespace.MatchString(namespace) && !c.leavesHome(it):
 			return argoTool.name
 		}
@@ -168,9 +170,15 @@ func readsRoot(c *checker, secret manifests.ID) bool {
 // rootSource reports whether a source is that of flux bootstrap, or of a Kustomization that syncs a state path.
 func rootSource(c *checker, source *item) bool {
 	return source.ID.Name == flux.Bootstrap || slices.ContainsFunc(c.OfKind(index.FluxKustomization), func(k *item) bool {
-		syncs := func(u manifests.Unit) bool { return u.Name == path.Clean("./"+nested.String(k.Spec, "path")) }
-		return nested.String(k.Spec, "sourceRef", "name") == source.ID.Name && slices.ContainsFunc(c.in.Units, syncs)
+		return nested.String(k.Spec, "sourceRef", "name") == source.ID.Name && syncsRoot(c, k)
 	})
+}
+
+// syncsRoot reports whether an object is a Kustomization of Flux whose directory is or contains a state path.
+func syncsRoot(c *checker, it *item) bool {
+	dir := path.Clean("./" + nested.String(it.Spec, "path"))
+	inside := func(u manifests.Unit) bool { return strings.HasPrefix(u.Name+"/", dir+"/") }
+	return it.Is(index.FluxKustomization) && slices.ContainsFunc(c.in.Units, inside)
 }
 
 // neededFromPlatform covers what clouds and distributions install, and what the user has named.
