@@ -136,6 +136,11 @@ func missingReferences(c *checker) {
 		needing[r.to] = append(needing[r.to], r.from)
 	}
 	for _, r := range c.refs {
+		if r.from.ID.Group == sourceGroup { // what comes from a source cannot have the credentials for it
+			needing[r.to] = append(needing[r.to], needing[r.from.ID]...)
+		}
+	}
+	for _, r := range c.refs {
 		e, ok := expect(r)
 		if !ok || r.optional || r.key != "" || unasked(c, r) || c.satisfied(e, r.to) {
 			continue
