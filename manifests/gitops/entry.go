@@ -182,6 +182,10 @@ func (d *driver) handedOver(rendered *render.Result) error {
 	}
 	rendered.Objects = slices.DeleteFunc(rendered.Objects, func(o manifests.Object) bool { return !given[o.Unstructured] })
 	for _, err := range d.unreadable {
+		limitation := slices.ContainsFunc(render.Problems(err), func(p manifests.Problem) bool { return p.Unchecked() })
+		if limitation && len(d.faults) > 0 { // what only Refloat cannot build must not hide why Flux fails
+			return &d.faults[0]
+		}
 		return err // the same for all paths
 	}
 	return nil
