@@ -1,5 +1,5 @@
-// Package chart builds the Helm chart. Its templates contain no objects: they read the manifests of
-// package deploy, which Files adds to the chart.
+// Package chart builds the Helm chart. Its templates read the manifests of package deploy, which Files adds to the chart.
+// Only the objects around the web page are in a template, because they have no form without values.
 package chart
 
 import (

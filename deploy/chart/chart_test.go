@@ -3,9 +3,7 @@ package chart_test
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -14,8 +12,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
-	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
@@ -135,46 +131,6 @@ func TestOtherNamespaces(t *testing.T) {
 	for _, u := range rendered {
 		if _, _, err := unstructured.NestedString(u.Object, "metadata", "namespace"); err != nil {
 			t.Errorf("%s %s: %v", u.GetKind(), u.GetName(), err)
-		}
-	}
-}
-
-// TestGuideOfThePage checks that the objects in the guide fit the pods of the chart.
-func TestGuideOfThePage(t *testing.T) {
-	guide, err := os.ReadFile("../../docs/guides/status-and-ui.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	steps := regexp.MustCompile("(?s)`(args: \\[--ui-addr=:(\\d+)])`.*deployment/refloat-controller (\\d+).*```yaml\n(.*?)---\n(.*?)```")
-	found := steps.FindStringSubmatch(string(guide))
-	if found == nil {
-		t.Fatal("the guide does not turn the page on and forward its port")
-	}
-	values, port, forwarded := found[1], found[2], found[3]
-	rendered, err := render(t, deploy.Namespace, values)
-	if err != nil {
-		t.Fatal(err)
-	}
-	deploy.Sort(rendered)
-	var deployment appsv1.Deployment
-	var service corev1.Service
-	var policy networkingv1.NetworkPolicy
-	for document, into := range map[string]any{text(t, rendered[len(rendered)-1:]): &deployment, found[4]: &service, found[5]: &policy} {
-		if err := yaml.UnmarshalStrict([]byte(document), into); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if args := deployment.Spec.Template.Spec.Containers[0].Args; !slices.Contains(args, "--ui-addr=:"+port) {
-		t.Errorf("the controller has the arguments %q", args)
-	}
-	for _, got := range []string{forwarded, service.Spec.Ports[0].TargetPort.String(), policy.Spec.Ingress[0].Ports[0].Port.String()} {
-		if got != port {
-			t.Errorf("the guide uses port %s, want %s", got, port)
-		}
-	}
-	for _, selector := range []map[string]string{service.Spec.Selector, policy.Spec.PodSelector.MatchLabels} {
-		if diff := cmp.Diff(deployment.Spec.Selector.MatchLabels, selector); diff != "" {
-			t.Errorf("the guide (+) does not select the pods (-):\n%s", diff)
 		}
 	}
 }

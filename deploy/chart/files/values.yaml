@@ -32,6 +32,37 @@ serviceMonitor:
 serviceAccount:
   annotations: {}
 
+# The web page. It has no rights of its own: each user sees and does what their token allows.
+ui:
+  # Where users open it, such as https://refloat.example.com. Notifications link to it.
+  url: ""
+  # Serve it, as the Service refloat-ui. Without sso, users paste a token of this cluster.
+  enabled: false
+  # A Secret with tls.crt, tls.key and ca.crt for refloat-ui.NAMESPACE.svc. Without it, the certificate is self-signed,
+  # and the proxy does not verify it.
+  certSecret: ""
+  # The peers of a NetworkPolicy that may connect, such as your ingress controller. With sso, they reach only the proxy,
+  # and empty means all. Without sso, they reach the page, and empty means none.
+  from: []
+  # Single sign-on with oauth2-proxy, as the Service refloat-sso. The API server of this cluster must accept the ID
+  # tokens of this issuer and client.
+  sso:
+    # The URL of an OpenID Connect provider. Register the redirect URL https://HOST/oauth2/callback there.
+    issuer: ""
+    clientID: ""
+    # A Secret with the entries client-secret and cookie-secret. For the second: openssl rand -hex 16
+    secret: ""
+    image: quay.io/oauth2-proxy/oauth2-proxy:v7.15.6
+    # Additional flags, such as "--scope=openid email groups offline_access".
+    args: []
+  # Sends the host of url to the proxy.
+  ingress:
+    enabled: false
+    className: ""
+    annotations: {}
+    # The certificate of that host. Empty means the default one of the ingress controller.
+    tlsSecret: ""
+
 # Additional flags of the controller, such as --require-approval or --max-active-runs=5.
 args: []
 # Additional environment variables, such as HTTPS_PROXY.
@@ -61,7 +92,7 @@ shards: 0
 # replicas: 2
 # Merged into the default requests and limits.
 resources: {}
-# Additional volumes, such as a Secret with the certificate for --ui-cert-dir.
+# Additional volumes.
 volumes: []
 volumeMounts: []
 podLabels: {}

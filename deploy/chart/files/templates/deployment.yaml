@@ -122,4 +122,20 @@
 {{- end }}
 {{- $_ = set $container "args" (append $container.args (printf "--shards=%d" .)) }}
 {{- end }}
+
+{{- /* After the shards, which do not serve the page. */}}
+{{- if .Values.ui.enabled }}
+{{- range .Values.args }}
+{{- if has (splitList "=" . | first) (list "--ui-addr" "--ui-cert-dir") }}
+{{- fail (printf "the controller flag %s cannot be set together with ui.enabled. Remove it from args" .) }}
+{{- end }}
+{{- end }}
+{{- $_ = set $container "args" (append $container.args "--ui-addr=:8444") }}
+{{- $_ = set $container "ports" (append $container.ports (dict "name" "ui" "containerPort" 8444)) }}
+{{- with .Values.ui.certSecret }}
+{{- $_ = set $container "args" (append $container.args "--ui-cert-dir=/etc/refloat/ui") }}
+{{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "ui" "mountPath" "/etc/refloat/ui")) }}
+{{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "ui" "secret" (dict "secretName" .))) }}
+{{- end }}
+{{- end }}
 {{ toYaml $deployment }}
