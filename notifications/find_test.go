@@ -139,7 +139,7 @@ func TestFind(t *testing.T) {
 		want    string // a part of the only event; empty for no event
 		again   time.Duration
 	}{
-		"an outage":             {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), Run: "r1"}), want: "Outage open: The cluster of plan fleet/prod is dead | The signals of policy watch have failed since 2026-11-30 18:49 UTC. The policy created run r1."},
+		"an outage":             {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), Run: "r1"}), want: "Outage open: Outage of plan fleet/prod | The signals of policy watch have failed since 2026-11-30 18:49 UTC. The policy created run r1."},
 		"an outage without run": {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute)}), want: "does not start a run: too many look dead"},
 		"an older outage":       {objects: policy(&v1beta1.Outage{Since: *ago(100 * time.Hour)}), want: "Outage open"},
 		"its cluster is gone":   {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), OverAt: ago(0)}), want: "Outage open"},
@@ -161,7 +161,7 @@ func TestFind(t *testing.T) {
 		"held":                     {objects: run(failed("Held")), want: "RunFailed"},
 		"held, and scheduled":      {objects: run(failed("Held"), readyIn(0))},
 		"a rebuild did not start":  {objects: run(failed("NotStarted"), readyIn(0))},
-		"a teardown did not start": {objects: run(failed("NotStarted"), readyIn(0), does(v1beta1.OperationTeardown)), want: "The teardown of plan fleet/dev failed"},
+		"a teardown did not start": {objects: run(failed("NotStarted"), readyIn(0), does(v1beta1.OperationTeardown)), want: "The teardown of plan fleet/dev was refused"},
 
 		"not late yet":           {objects: run(readyIn(time.Minute), objective), again: time.Minute},
 		"late":                   {objects: run(readyIn(0)), want: "RebuildLate open: The rebuild of plan fleet/dev is late | The cluster was due at 2026-11-30 18:50 UTC."},

@@ -16,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/detect"
-	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/states"
 	"github.com/refloat-dev/refloat/recovery/teardown"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
@@ -73,7 +73,7 @@ func ofOutage(policy *v1beta1.FailoverPolicy) []Event {
 		return nil
 	}
 	e := aboutPolicy(policy, outage)
-	e.Title = fmt.Sprintf("The cluster of plan %s/%s is dead", e.Namespace, e.Plan)
+	e.Title = fmt.Sprintf("Outage of plan %s/%s", e.Namespace, e.Plan)
 	e.Message = fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(e.Time))
 	if armed := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionArmed); e.Run != "" {
 		e.Message += fmt.Sprintf(" The policy created run %s.", e.Run)
@@ -187,7 +187,7 @@ func Due(run *v1beta1.RecoveryRun) time.Time {
 func ofResult(run *v1beta1.RecoveryRun) []Event {
 	ended := run.Status.FinishedAt.Time
 	if recovery.OutcomeOf(run) == v1beta1.DrillMissed {
-		e := about(run, v1beta1.EventDrillMissed, Once, ended, "missed its objective")
+		e := about(run, v1beta1.EventDrillMissed, Once, ended, states.Missed.Verb())
 		e.Message = fmt.Sprintf("Run %s recovered the cluster in %s", run.Name, text.Duration(recovery.RecoveryTime(run).Round(time.Second)))
 		if !recovery.InTime(run) {
 			e.Message += ", which is too slow"
@@ -210,8 +210,9 @@ func ofResult(run *v1beta1.RecoveryRun) []Event {
 	if failure == nil || expected(run) {
 		return nil
 	}
-	e := about(run, v1beta1.EventRunFailed, Once, ended, "failed")
-	e.Message = fmt.Sprintf("Run %s failed in phase %s (%s)", run.Name, failure.Phase, failure.Reason)
+	verb := recovery.StateOf(run).Verb()
+	e := about(run, v1beta1.EventRunFailed, Once, ended, verb)
+	e.Message = fmt.Sprintf("Run %s %s in phase %s (%s)", run.Name, verb, failure.Phase, failure.Reason)
 	if failure.Message != "" {
 		e.Message += ": " + failure.Message
 	}
@@ -230,7 +231,7 @@ func expected(run *v1beta1.RecoveryRun) bool {
 	case v1beta1.ReasonNotStarted:
 		return scheduled && !run.IsTeardown() // ofSchedules reports it as missed
 	}
-	return report.EndingOf(failure.Phase, failure.Reason) == report.EndingInterrupted
+	return recovery.StateOf(run) == states.Interrupted
 }
 
 // about returns an event of a run. what completes the title.

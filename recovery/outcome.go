@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery/states"
 )
 
 // OutcomeOf returns the outcome of a finished drill; empty for other runs.
@@ -121,6 +122,25 @@ func ResultOf(run *v1beta1.RecoveryRun) v1beta1.Result {
 		return v1beta1.ResultFailed
 	}
 	return v1beta1.ResultSucceeded
+}
+
+// StateOf returns the state of a run in one word.
+func StateOf(run *v1beta1.RecoveryRun) states.State {
+	switch s := &run.Status; {
+	case s.Failure != nil && CleaningUp(run) && s.Failure.Phase != v1beta1.PhaseCleanup:
+		return states.CleaningUp
+	case s.Failure != nil:
+		return states.OfFailure(s.Failure.Phase, s.Failure.Reason)
+	case OutcomeOf(run) == v1beta1.DrillMissed:
+		return states.Missed
+	case s.FinishedAt != nil:
+		return states.Succeeded
+	case s.StartedAt == nil:
+		return states.Queued
+	case s.Waiting != nil, PhaseOf(run) == v1beta1.PhaseApproval:
+		return states.Waiting
+	}
+	return states.Running
 }
 
 // saysNothing reports whether a failure is not about the plan: the run was ended, only a drill is

@@ -193,14 +193,9 @@ func RecordFinish(run *v1beta1.RecoveryRun, at time.Time) {
 	for i := range s.Conditions {
 		s.Conditions[i].ObservedGeneration = run.Generation // cancelling raises it
 	}
-	defer func() {
-		if outcome := OutcomeOf(run); outcome != "" {
-			setPhase(run, string(outcome))
-		}
-	}()
+	setPhase(run, string(StateOf(run)))
 	if s.Failure != nil {
 		SetCondition(run, at, v1beta1.ConditionSucceeded, metav1.ConditionFalse, s.Failure.Reason, s.Failure.Message)
-		setPhase(run, string(v1beta1.ResultFailed))
 		return
 	}
 	message := "the cluster is deleted; it can be rebuilt from commit " + s.Pinned.Commit
@@ -217,7 +212,6 @@ func RecordFinish(run *v1beta1.RecoveryRun, at time.Time) {
 	if c := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionPointStored); c != nil && c.Status == metav1.ConditionFalse {
 		addToVerdict(run, at, "; "+text.Shorten(c.Message, MaxFailure/2))
 	}
-	setPhase(run, string(v1beta1.ResultSucceeded))
 }
 
 // RecordNoReport records that a finished run has no report.

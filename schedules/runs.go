@@ -3,6 +3,8 @@ package schedules
 import (
 	"cmp"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -17,7 +19,7 @@ import (
 type News struct {
 	// Missed are the times whose run could not start in time.
 	Missed []v1beta1.Transition
-	// Downtime is how long the cluster was down before the schedule rebuilt it.
+	// Downtime is what was added to the saved time of the entry.
 	Downtime time.Duration
 }
 
@@ -64,6 +66,7 @@ func RecordRuns(entry *v1beta1.ScheduleRecord, plan string, runs []v1beta1.Recov
 			entry.State, entry.ChangedAt = cmp.Or(stateAfter(run, plan), entry.State), ended
 		}
 	}
+	entry.Saved.Duration += news.Downtime
 	return news
 }
 
@@ -137,13 +140,25 @@ func stateAfter(run *v1beta1.RecoveryRun, plan string) State {
 	return ""
 }
 
-// downtime returns how long the cluster had been down when a run started, if the schedule of the entry created the run.
+// downtime returns how long the cluster had been down when a run started. It counts for the schedule that created the run.
+// If a user woke the cluster, it counts for the schedule that had deleted it.
 func downtime(entry *v1beta1.ScheduleRecord, run *v1beta1.RecoveryRun) time.Duration {
-	by, started := run.Spec.Schedule, run.Status.StartedAt
-	if entry.State != Down || started == nil || by == nil || by.Name != entry.Name {
+	own := slices.ContainsFunc(entry.Transitions, func(t v1beta1.Transition) bool { return t.FinishedAt.Equal(&entry.ChangedAt) })
+	if by := run.Spec.Schedule; by != nil {
+		own = by.Name == entry.Name
+	}
+	started := run.Status.StartedAt
+	if entry.State != Down || started == nil || !own {
 		return 0
 	}
 	return max(started.Sub(entry.ChangedAt.Time), 0)
+}
+
+// Price returns what the cluster of a plan costs in an hour. The currency is empty if the plan has no price.
+func Price(plan *v1beta1.RecoveryPlan) (amount float64, currency string) {
+	number, currency, _ := strings.Cut(plan.Spec.HourlyPrice, " ")
+	amount, _ = strconv.ParseFloat(number, 64) // the API server has checked the format
+	return amount, currency
 }
 
 // recoveryTime returns how long a successful rebuild or drill took. A failover has other steps.

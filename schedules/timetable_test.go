@@ -135,6 +135,17 @@ func TestDowntime(t *testing.T) {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}
+
+	// A user wakes the cluster early. That night only counts for the schedule that had deleted the cluster.
+	evening, woken := run("Teardown", "2026-12-01 20:00"), run("Rebuild", "2026-12-02 06:00")
+	evening.Name, woken.Spec.Schedule = "evening", nil
+	entry.Transitions = []v1beta1.Transition{{Operation: v1beta1.DirectionTeardown, Run: evening.Name}}
+	for entry, want := range map[*v1beta1.ScheduleRecord]time.Duration{entry: 22 * time.Hour, {Name: "drills"}: 0} {
+		RecordRuns(entry, "dev", []v1beta1.RecoveryRun{evening, woken}, at(t, "2026-12-02 09:00"))
+		if entry.Saved.Duration != want {
+			t.Errorf("schedule %s has saved %s, want %s", entry.Name, entry.Saved.Duration, want)
+		}
+	}
 }
 
 // TestFoldRunsOnce covers the night in which an hour repeats.

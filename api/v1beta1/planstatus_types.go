@@ -65,7 +65,7 @@ func (s *RecoveryPlanStatus) LastProof() *LastRun {
 // LastTest returns the last run that proves the plan, or a later drill that failed; nil if there was neither.
 func (s *RecoveryPlanStatus) LastTest() *LastRun {
 	for i, run := range s.LastRuns {
-		if run.Proves || run.Operation == OperationDrill && run.Result == ResultFailed {
+		if run.Proves || run.Operation == OperationDrill && run.Result != ResultInterrupted {
 			return &s.LastRuns[i]
 		}
 	}
@@ -94,7 +94,7 @@ type LastRun struct {
 	//
 	// +required
 	Operation Operation `json:"operation"`
-	// Result is Succeeded, Failed or, for a drill, Interrupted.
+	// Result is Succeeded, Failed, Refused or Interrupted.
 	//
 	// +required
 	Result Result `json:"result"`

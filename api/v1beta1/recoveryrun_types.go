@@ -291,7 +291,7 @@ const (
 	ResultSucceeded Result = "Succeeded"
 	// ResultFailed means that the run failed. The Succeeded condition has the reason.
 	ResultFailed Result = "Failed"
-	// ResultInterrupted replaces ResultFailed in the status of a plan if a user or a more urgent run ended a drill.
+	// ResultInterrupted replaces ResultFailed in the status of a plan if a user, a policy or another run ended the run.
 	ResultInterrupted Result = "Interrupted"
 )
 

@@ -87,6 +87,10 @@ type ScheduleRecord struct {
 	//
 	// +optional
 	ChangedAt metav1.MicroTime `json:"changedAt,omitzero"`
+	// Saved is how long the cluster was down in total. A night counts when the cluster returns.
+	//
+	// +optional
+	Saved metav1.Duration `json:"saved,omitzero"`
 	// RecoveryTimes are the durations of the last rebuilds and drills without their waits for users, the latest first.
 	//
 	// +optional

@@ -3085,6 +3085,7 @@ func (in *ScheduleRecord) DeepCopyInto(out *ScheduleRecord) {
 		}
 	}
 	in.ChangedAt.DeepCopyInto(&out.ChangedAt)
+	out.Saved = in.Saved
 	if in.RecoveryTimes != nil {
 		in, out := &in.RecoveryTimes, &out.RecoveryTimes
 		*out = make([]v1.Duration, len(*in))

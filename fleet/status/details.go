@@ -9,7 +9,7 @@ import (
 // Details are the facts about one cluster that a list has no room for.
 type Details struct {
 	Spec *v1beta1.RecoveryPlanSpec
-	// Rebuilt is nil unless Refloat created the cluster that exists now.
+	// Rebuilt is nil unless a rebuild or a failover brought up the cluster that exists now.
 	Rebuilt *v1beta1.RebuiltCluster
 	// NextCommit is the commit that the last check rendered; empty if there is none.
 	NextCommit string

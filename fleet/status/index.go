@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -24,6 +25,8 @@ type index struct {
 	runs      map[types.NamespacedName][]*v1beta1.RecoveryRun
 	schedules map[types.NamespacedName][]*schedule
 	outages   map[types.NamespacedName]*v1beta1.FailoverPolicy
+	// takeovers has, by run, what a failover has applied to the cluster that took over. The record has that only for a rebuild.
+	takeovers map[types.NamespacedName]*v1beta1.RebuiltCluster
 	// records are by cluster.
 	records map[types.NamespacedName]v1beta1.ClusterRecord
 	// limited has, by plan, why its failover policy cannot do what it says.
@@ -46,7 +49,7 @@ func indexOf(in *Objects, now time.Time) *index {
 		runs: map[types.NamespacedName][]*v1beta1.RecoveryRun{}, schedules: map[types.NamespacedName][]*schedule{},
 		outages: map[types.NamespacedName]*v1beta1.FailoverPolicy{}, holds: map[types.NamespacedName][]schedules.Hold{},
 		limited: map[types.NamespacedName]string{}, pairs: map[types.NamespacedName]pairing{},
-		records: map[types.NamespacedName]v1beta1.ClusterRecord{},
+		records: map[types.NamespacedName]v1beta1.ClusterRecord{}, takeovers: map[types.NamespacedName]*v1beta1.RebuiltCluster{},
 	}
 	for _, resource := range in.Hidden {
 		x.warnings = append(x.warnings, fmt.Sprintf("cannot list %s, so states and times may be missing or wrong. "+
@@ -62,6 +65,12 @@ func indexOf(in *Objects, now time.Time) *index {
 		run := &in.Runs[i]
 		for _, plan := range slices.Compact([]string{run.Spec.PlanRef.Name, incoming(run)}) {
 			x.runs[key(run.Namespace, plan)] = append(x.runs[key(run.Namespace, plan)], run)
+		}
+	}
+	for i := range in.Failovers {
+		if run := &in.Failovers[i]; run.Status.RecoveredAt != nil && run.Status.Pinned != nil {
+			at := metav1.NewTime(run.Status.RecoveredAt.Time)
+			x.takeovers[key(run.Namespace, run.Name)] = &v1beta1.RebuiltCluster{Commit: run.Status.Pinned.Commit, At: at}
 		}
 	}
 	for i := range in.Policies {

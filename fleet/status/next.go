@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery/states"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -40,7 +41,7 @@ func (s *schedule) observe(c *Cluster, now time.Time) schedules.Observed {
 	entry := c.scheduled.Schedule(s.object.Name, c.plan.UID)
 	seen := s.table.Recall(s.object, c.plan, entry, now)
 	seen.Holds, seen.State = c.holds, schedules.Up
-	if c.State == Down {
+	if c.Gone {
 		seen.State = schedules.Down
 	}
 	measured := entry != nil && len(entry.RecoveryTimes) > 0
@@ -52,19 +53,19 @@ func (s *schedule) observe(c *Cluster, now time.Time) schedules.Observed {
 
 // next returns the first scheduled run that ends the state of the cluster.
 func (c *Cluster) next(now time.Time) *Change {
-	if c.State != Up && c.State != Down && c.State != Unhealthy {
+	if c.State == states.Starting || c.State == states.Stopping || c.State == states.Unknown {
 		return nil
 	}
 	var first *Change
 	for _, s := range c.schedules {
 		seen := s.observe(c, now)
 		var changes []*Change
-		if c.State != Down {
+		if !c.Gone {
 			changes = append(changes, s.teardown(seen))
 		}
 		// Only a failback brings a replaced cluster back. A schedule without teardowns also recreates
 		// a cluster that is up.
-		if c.ActivePlan == "" && (c.State == Down || !s.table.Wakes()) {
+		if c.ActivePlan == "" && (c.Gone || !s.table.Wakes()) {
 			changes = append(changes, s.rebuild(seen))
 		}
 		for _, change := range changes {

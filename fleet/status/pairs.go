@@ -56,7 +56,7 @@ func (x *index) role(c *Cluster) (Role, []string) {
 	switch {
 	case !p.standsIn && (c.ActivePlan != "" || !p.primary):
 		return Standby, partners
-	case c.State == Down:
+	case c.Gone:
 		return "", partners
 	}
 	return Active, partners

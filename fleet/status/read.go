@@ -3,6 +3,7 @@ package status
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
@@ -29,13 +30,13 @@ const (
 // plans. Other resources that cannot be listed are named in Hidden.
 func Read(ctx context.Context, c client.Reader, namespace string) (*Objects, error) {
 	var (
-		plans         v1beta1.RecoveryPlanList
-		clusters      clusterv1.ClusterList
-		runs          v1beta1.RecoveryRunList
-		timetables    v1beta1.RecoveryScheduleList
-		records       v1beta1.ClusterRecordList
-		holds, global v1beta1.HoldList
-		policies      v1beta1.FailoverPolicyList
+		plans           v1beta1.RecoveryPlanList
+		clusters        clusterv1.ClusterList
+		runs, failovers v1beta1.RecoveryRunList
+		timetables      v1beta1.RecoveryScheduleList
+		records         v1beta1.ClusterRecordList
+		holds, global   v1beta1.HoldList
+		policies        v1beta1.FailoverPolicyList
 	)
 	here := []client.ListOption{client.InNamespace(namespace)}
 	lists := []struct {
@@ -47,6 +48,7 @@ func Read(ctx context.Context, c client.Reader, namespace string) (*Objects, err
 		{resource: "plans", into: &plans, options: here},
 		{resource: clustersResource, into: &clusters, options: here},
 		{resource: "runs", into: &runs, options: []client.ListOption{here[0], queue.Unfinished(), queue.Present()}},
+		{resource: "runs", into: &failovers, options: []client.ListOption{here[0], queue.Of(v1beta1.OperationFailover), queue.Present()}},
 		{resource: "schedules", into: &timetables, options: here},
 		{resource: "records", into: &records, options: here},
 		{resource: "holds", into: &holds, options: here},
@@ -74,12 +76,14 @@ func Read(ctx context.Context, c client.Reader, namespace string) (*Objects, err
 	in := &Objects{
 		Plans: plans.Items, Clusters: clusters.Items, Runs: runs.Items, Schedules: timetables.Items, Holds: holds.Items,
 		GlobalHolds: global.Items, Records: records.Items, Policies: policies.Items, Calendars: readCalendars(ctx, c, timetables.Items),
+		Failovers: failovers.Items,
 	}
 	for _, l := range lists {
 		if l.hidden && l.into != &global { // most users may not read the namespace of the controller
 			in.Hidden = append(in.Hidden, l.resource)
 		}
 	}
+	in.Hidden = slices.Compact(in.Hidden)
 	return in, nil
 }
 

@@ -2,96 +2,76 @@ package status
 
 import (
 	"fmt"
+	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
-
-	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/internal/deadline"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
-// SavingsDays is the longest period of Savings.
-const SavingsDays = 30
-
-// Savings is how long a cluster did not exist because a schedule had deleted it.
+// Savings is what schedules have saved by deleting clusters. A night counts when its cluster returns.
 type Savings struct {
-	Down time.Duration
-	// Since is the start of the period. Short is true if that is less than SavingsDays ago, because older runs are missing.
-	Since time.Time
-	Short bool
+	Hours float64 `json:"hours"`
+	// Money is by currency, at the current prices of the plans.
+	Money map[string]float64 `json:"money,omitempty"`
+	// Unpriced is the number of clusters that have saved hours, but whose plans have no price.
+	Unpriced int       `json:"unpriced,omitempty"`
+	Since    time.Time `json:"since"`
 }
 
-// change is a time at which a run deleted or created a cluster.
-type change struct {
-	at time.Time
-	// before and after are the UIDs of the cluster; empty for none.
-	before, after types.UID
-	scheduled     bool
-}
-
-// SavingsOf returns the savings that the runs of one plan prove; nil if none of them has deleted or created the
-// cluster. down is true if the cluster does not exist now.
-func SavingsOf(runs []v1beta1.RecoveryRun, down bool, now time.Time) *Savings {
-	changes := unbroken(runs)
-	if len(changes) == 0 {
+// SavingsOf returns the total for some clusters; nil if they have saved nothing yet.
+func SavingsOf(clusters ...*Cluster) *Savings {
+	total := &Savings{Money: map[string]float64{}}
+	for _, c := range clusters {
+		hours, since := c.saved()
+		if hours == 0 {
+			continue
+		}
+		total.Hours += hours
+		total.Since = deadline.Earlier(total.Since, since.UTC())
+		if price, currency := schedules.Price(c.plan); currency != "" {
+			total.Money[currency] += price * hours
+		} else {
+			total.Unpriced++
+		}
+	}
+	if total.Hours == 0 {
 		return nil
 	}
-	s := &Savings{Since: now.Add(-SavingsDays * 24 * time.Hour)}
-	if changes[0].at.After(s.Since) {
-		s.Since, s.Short = changes[0].at, true
-	}
-	if down { // otherwise it is not known when the cluster came back
-		changes = append(changes, change{at: now})
-	}
-	for i, end := range changes[1:] {
-		if start := changes[i]; start.scheduled {
-			s.Down += max(min(end.at.Sub(start.at), end.at.Sub(s.Since)), 0)
-		}
-	}
-	return s
+	return total
 }
 
-// unbroken returns the last changes, the oldest first, as far back as each one found what the one before had left.
-func unbroken(runs []v1beta1.RecoveryRun) []change {
-	var changes []change
-	for i := range runs {
-		if c := changeOf(&runs[i]); !c.at.IsZero() {
-			changes = append(changes, c)
+// saved returns the hours that the record of the cluster has, and since when they are counted.
+func (c *Cluster) saved() (hours float64, since time.Time) {
+	for _, entry := range c.scheduled.Schedules {
+		if entry.PlanUID == c.plan.UID && entry.Saved.Duration > 0 {
+			hours += entry.Saved.Hours()
+			since = deadline.Earlier(since, entry.Since.Time)
 		}
 	}
-	slices.SortFunc(changes, func(a, b change) int { return a.at.Compare(b.at) })
-	for i := len(changes) - 1; i > 0; i-- {
-		if changes[i-1].after != changes[i].before {
-			return changes[i:]
-		}
-	}
-	return changes
+	return hours, since
 }
 
-// changeOf returns what a run did to the cluster of its plan; zero if it neither deleted nor created one.
-func changeOf(run *v1beta1.RecoveryRun) (c change) {
-	s := &run.Status
-	if s.Previous != nil {
-		c.before = s.Previous.UID
+// Amounts returns the money, such as "69.00 EUR and 12.50 USD"; empty if no plan has a price.
+func (s *Savings) Amounts() string {
+	var amounts []string
+	for _, currency := range slices.Sorted(maps.Keys(s.Money)) {
+		amounts = append(amounts, fmt.Sprintf("%.2f %s", s.Money[currency], currency))
 	}
-	switch began := recovery.Entered(run, v1beta1.PhaseProvision); {
-	case run.IsTeardown() && c.before != "" && s.FinishedAt != nil && s.Failure == nil:
-		c.at, c.scheduled = s.FinishedAt.Time, run.Spec.Schedule != nil
-	case began != nil && s.Target != nil && changesCluster(run):
-		c.at, c.after = began.StartedAt.Time, s.Target.UID
-	}
-	return c
+	return strings.Join(amounts, " and ")
 }
 
-// Money returns the savings at an hourly price such as "1.20 EUR"; empty if there is no price.
-func (s *Savings) Money(hourlyPrice string) string {
-	amount, currency, _ := strings.Cut(hourlyPrice, " ")
-	price, err := strconv.ParseFloat(amount, 64)
-	if err != nil {
-		return ""
+// String returns the hours and the money: "57.5 hours, 69.00 EUR (1 plan without hourlyPrice)".
+func (s *Savings) String() string {
+	line := fmt.Sprintf("%.1f hours", s.Hours)
+	if len(s.Money) > 0 {
+		line += ", " + s.Amounts()
 	}
-	return fmt.Sprintf("%.2f %s", price*s.Down.Hours(), currency)
+	if s.Unpriced > 0 {
+		line += " (" + text.Count(s.Unpriced, "plan") + " without hourlyPrice)"
+	}
+	return line
 }

@@ -12,70 +12,69 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-)
-
-// State is the state of a cluster in one word.
-type State string
-
-// The states of a cluster.
-const (
-	Up State = "Up"
-	// Down means that the cluster does not exist.
-	Down State = "Down"
-	// Starting means that a run creates the cluster or applies its workloads.
-	Starting State = "Starting"
-	// Stopping means that the cluster is being drained or deleted.
-	Stopping State = "Stopping"
-	// Unhealthy means that the cluster exists, but is not available or its rebuild failed.
-	Unhealthy State = "Unhealthy"
-	Unknown   State = "Unknown"
+	"github.com/refloat-dev/refloat/recovery/detect"
+	"github.com/refloat-dev/refloat/recovery/states"
 )
 
 // maxReason limits messages of Cluster API, in bytes.
 const maxReason = 300
 
-// state returns the state of a plan's cluster, and the reason if it is Unhealthy, Unknown, or Down in an outage.
-func (x *index) state(plan *v1beta1.RecoveryPlan, runs []*v1beta1.RecoveryRun) (State, string) {
+// state returns the state of a plan's cluster, and the reason if it is Outage, Unhealthy or Unknown.
+func (x *index) state(plan *v1beta1.RecoveryPlan, runs []*v1beta1.RecoveryRun) (states.State, string) {
 	cluster := x.clusters[key(plan.Namespace, plan.Spec.Cluster.Name)]
 	elsewhere := plan.Spec.Cluster.ManagementClusterSecretRef != nil
 	deleting := slices.ContainsFunc(runs, func(r *v1beta1.RecoveryRun) bool { return deletes(r, plan.Name) })
 	policy := x.outages[key(plan.Namespace, plan.Name)]
+	gone := x.gone(plan)
 	switch {
 	case slices.ContainsFunc(runs, func(r *v1beta1.RecoveryRun) bool { return creates(r, plan.Name) }):
-		return Starting, ""
-	case cluster == nil && !elsewhere && !x.clustersHidden:
-		if policy != nil {
-			return Down, "the Cluster is gone, and failover policy " + policy.Name + " reports an outage"
-		}
-		return Down, ""
+		return states.Starting, ""
+	case gone && policy != nil && detect.Unresolved(policy) != nil && activePlan(plan) == "":
+		return states.Outage, "the Cluster is gone, and failover policy " + policy.Name + " reports an outage"
+	case gone:
+		return states.Down, ""
 	case deleting:
-		return Stopping, ""
+		return states.Stopping, ""
 	case policy != nil && (elsewhere || cluster == nil || policy.Status.LastOutage().ClusterUID == cluster.UID):
-		return Unhealthy, "failover policy " + policy.Name + " reports an outage"
+		return states.Outage, "failover policy " + policy.Name + " reports an outage"
 	case elsewhere:
-		return Unknown, "it is on another management cluster"
+		return states.Unknown, "it is on another management cluster"
 	case cluster == nil:
-		return Unknown, "cannot list clusters"
+		return states.Unknown, "cannot list clusters"
 	}
 	return health(cluster, x.records[key(cluster.Namespace, cluster.Name)].Spec.FailedCommit)
 }
 
+// activePlan returns the plan whose cluster has taken over from that of a plan; empty if none has.
+func activePlan(plan *v1beta1.RecoveryPlan) string {
+	if a := plan.Status.Active; a != nil && a.Plan != plan.Name {
+		return a.Plan
+	}
+	return ""
+}
+
+// gone reports whether the cluster of a plan is known not to exist.
+func (x *index) gone(plan *v1beta1.RecoveryPlan) bool {
+	visible := plan.Spec.Cluster.ManagementClusterSecretRef == nil && !x.clustersHidden
+	return visible && x.clusters[key(plan.Namespace, plan.Spec.Cluster.Name)] == nil
+}
+
 // health returns the state of a cluster that exists and that no run changes.
-func health(cluster *clusterv1.Cluster, failed *v1beta1.FailedCommit) (State, string) {
+func health(cluster *clusterv1.Cluster, failed *v1beta1.FailedCommit) (states.State, string) {
 	available := meta.FindStatusCondition(cluster.Status.Conditions, clusterv1.ClusterAvailableCondition)
 	switch {
 	case cluster.DeletionTimestamp != nil:
-		return Stopping, ""
+		return states.Stopping, ""
 	case failed != nil && failed.ClusterUID == cluster.UID:
-		return Unhealthy, "its rebuild " + failed.Run + " failed"
+		return states.Unhealthy, "its rebuild " + failed.Run + " failed"
 	case available == nil && ptr.Deref(cluster.Spec.Paused, false): // such as after a restore
-		return Unknown, "the Cluster is paused, so Cluster API has not checked it"
+		return states.Unknown, "the Cluster is paused, so Cluster API has not checked it"
 	case available == nil || available.Status == metav1.ConditionTrue: // old versions of Cluster API do not set it
-		return Up, ""
+		return states.Up, ""
 	case available.Status == metav1.ConditionFalse:
-		return Unhealthy, "not available: " + text.Line(cmp.Or(available.Message, available.Reason), maxReason)
+		return states.Unhealthy, "not available: " + text.Line(cmp.Or(available.Message, available.Reason), maxReason)
 	}
-	return Unknown, "Cluster API cannot tell: " + text.Line(cmp.Or(available.Message, available.Reason), maxReason)
+	return states.Unknown, "Cluster API cannot tell: " + text.Line(cmp.Or(available.Message, available.Reason), maxReason)
 }
 
 // incoming returns the plan whose cluster a run would create.

@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/states"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -26,7 +27,9 @@ type Objects struct {
 	Plans    []v1beta1.RecoveryPlan
 	Clusters []clusterv1.Cluster
 	// Runs are the unfinished runs.
-	Runs      []v1beta1.RecoveryRun
+	Runs []v1beta1.RecoveryRun
+	// Failovers are the recent ones, finished or not.
+	Failovers []v1beta1.RecoveryRun
 	Schedules []v1beta1.RecoverySchedule
 	Records   []v1beta1.ClusterRecord
 	Holds     []v1beta1.Hold
@@ -51,12 +54,18 @@ type Overview struct {
 
 // Cluster is the state of the cluster of one plan.
 type Cluster struct {
-	Namespace string `json:"namespace"`
-	Plan      string `json:"plan"`
-	Name      string `json:"cluster"`
-	State     State  `json:"state"`
-	// Reason explains the states Unhealthy and Unknown.
+	Namespace string       `json:"namespace"`
+	Plan      string       `json:"plan"`
+	Name      string       `json:"cluster"`
+	State     states.State `json:"state"`
+	// Reason explains the states Outage, Unhealthy and Unknown.
 	Reason string `json:"reason,omitempty"`
+	// Gone is true if the cluster does not exist, and no run is creating it.
+	Gone bool `json:"-"`
+	// Outage is nil unless a failover policy reports one.
+	Outage *Outage `json:"outage,omitempty"`
+	// Commit is the one that a rebuild or a failover has applied to the cluster; empty if there was none.
+	Commit string `json:"commit,omitempty"`
 	// Point is the recovery point that the cluster was rebuilt from instead of Git.
 	Point string `json:"point,omitempty"`
 	// Suspended is set while Flux, Argo CD and hubs deploy nothing to the cluster.
@@ -135,22 +144,26 @@ func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 	c.scheduled = record.Status
 	runs := x.runs[key(plan.Namespace, plan.Name)]
 	c.State, c.Reason = x.state(plan, runs)
-	if run := Foremost(runs); run != nil {
+	c.Gone = x.gone(plan) && c.State != states.Starting
+	run := Foremost(runs)
+	if run != nil {
 		c.Run = summaryOf(run)
 	}
 	c.live = x.clusters[key(plan.Namespace, c.Name)]
 	if c.live != nil {
 		known := record.Spec.IncarnationOf(c.live.UID)
-		c.rebuilt, c.Suspended = known.Rebuilt, recovery.Suspended(plan, known)
-	} else if c.State == Unknown { // the next check removes it if the cluster is gone
+		c.rebuilt, c.Suspended = cmp.Or(x.takeovers[key(plan.Namespace, known.Run)], known.Rebuilt), recovery.Suspended(plan, known)
+	} else if c.State == states.Unknown { // the next check removes it if the cluster is gone
 		c.Suspended = recovery.Suspended(plan, record.Spec.Incarnation)
 	}
 	if c.rebuilt != nil {
-		c.Point = c.rebuilt.Point
+		c.Commit, c.Point = c.rebuilt.Commit, c.rebuilt.Point
 	}
-	if a := plan.Status.Active; a != nil && a.Plan != plan.Name {
-		c.ActivePlan = a.Plan
+	c.ActivePlan = activePlan(plan)
+	if c.ActivePlan != "" && c.State.Level() == states.Bad { // a fenced cluster is not expected to work
+		c.State, c.Reason = states.Replaced, ""
 	}
+	c.Outage = x.outageOf(&c, run)
 	c.Role, c.Partners = x.role(&c)
 	health := verdict.HealthOf(plan, now)
 	c.Recoverable, c.WhyUnknown, c.RecoverableUntil, c.Blockers = health.Recoverable, health.Why, health.Until, health.Blockers
@@ -175,20 +188,28 @@ func (c *Cluster) Problem() string {
 	switch {
 	case c.Run != nil && c.Run.NeedsApproval:
 		return c.Run.String()
-	case c.State == Unhealthy, c.State == Down && c.Reason != "":
+	case c.State.Level() == states.Bad:
 		return c.Reason
 	case c.Suspended != nil:
 		return c.whySuspended()
 	case c.plan != nil && c.plan.Status.Compromise != nil:
 		return "marked as compromised; when the repository is clean: refloat cluster release " + c.Plan
-	case c.State == Up && c.Point != "":
+	case c.State == states.Up && c.Point != "":
 		return "rebuilt from recovery point " + c.Point + ", not from Git"
 	case c.Recoverable == metav1.ConditionFalse && len(c.Blockers) > 0:
 		return c.whyUnrecoverable()
-	case !c.busy() && c.LastRun != nil && c.LastRun.Result == v1beta1.ResultFailed:
-		return fmt.Sprintf("the last %s failed", strings.ToLower(string(c.LastRun.Operation)))
+	case !c.busy() && needsLook(c.LastRun):
+		return fmt.Sprintf("the last %s %s", strings.ToLower(string(c.LastRun.Operation)), states.State(c.LastRun.Result).Verb())
 	}
 	return c.PolicyProblem
+}
+
+// needsLook reports whether the last run did not do its job. A drill that was interrupted has left nothing undone.
+func needsLook(last *v1beta1.LastRun) bool {
+	if last == nil || last.Operation == v1beta1.OperationDrill && last.Result == v1beta1.ResultInterrupted {
+		return false
+	}
+	return last.Result != v1beta1.ResultSucceeded
 }
 
 // whySuspended says at which commit GitOps is suspended, and what ends that.

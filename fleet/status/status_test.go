@@ -158,6 +158,12 @@ func TestBuild(t *testing.T) {
 		"failed over": {changes{down, func(in *objects) {
 			in.Plans[0].Status.Active = &v1beta1.ActiveStatus{Plan: "spare"}
 		}}, "Down, , failed over to plan spare"},
+		"fenced, but not deleted": {changes{outage("dev-eu"), func(in *objects) {
+			in.Plans[0].Status.Active = &v1beta1.ActiveStatus{Plan: "spare"}
+		}}, "Replaced, today 20:00, failed over to plan spare"},
+		"a refused teardown": {changes{func(in *objects) {
+			in.Plans[0].Status.LastRuns = []v1beta1.LastRun{{Operation: v1beta1.OperationTeardown, Result: "Refused"}}
+		}}, "!Up, today 20:00, the last teardown was refused"},
 		"queued":   {changes{down, running(v1beta1.OperationRebuild, "")}, "Down, , rebuild is queued"},
 		"starting": {changes{running(v1beta1.OperationRebuild, v1beta1.PhaseWaves)}, "Starting, , rebuild: wave 2 of 5"},
 		"draining": {changes{running(v1beta1.OperationTeardown, v1beta1.PhaseTeardown)}, "Stopping, , teardown: phase Teardown"},
@@ -185,7 +191,7 @@ func TestBuild(t *testing.T) {
 			recordOf(in).FailedCommit = &v1beta1.FailedCommit{Run: "r", ClusterUID: "copy"}
 			in.Plans[0].Status.LastRuns = []v1beta1.LastRun{{Operation: v1beta1.OperationDrill, Result: v1beta1.ResultFailed}}
 		}}, "!Up, today 20:00, the last drill failed"},
-		"an outage":                    {changes{outage("dev-eu")}, "!Unhealthy, today 20:00, failover policy watch reports an outage"},
+		"an outage":                    {changes{outage("dev-eu")}, "!Outage, today 20:00, failover policy watch reports an outage"},
 		"an outage of another cluster": {changes{outage("spare")}, "Up, today 20:00, "},
 		"blocked": {changes{func(in *objects) {
 			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRecoverable, Status: metav1.ConditionFalse}}

@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/states"
 )
 
 const (
@@ -57,7 +58,7 @@ func (r row) SnoozeEnds() []time.Time {
 // CanWake reports whether the cluster may be down, and no run is about to start it.
 func (r row) CanWake() bool {
 	starts := r.Run != nil && r.Run.Operation != v1beta1.OperationDrill && r.Run.Phase != ""
-	return (r.State == status.Down || r.State == status.Unknown) && !starts && r.ActivePlan == ""
+	return (r.Gone || r.State == states.Unknown) && !starts && r.ActivePlan == ""
 }
 
 // filters select clusters by the parameter "show". Each has a tile with its number.
@@ -66,8 +67,8 @@ var filters = []struct {
 	matches     func(*status.Cluster) bool
 }{
 	{"", "All clusters", func(*status.Cluster) bool { return true }},
-	{"up", "Up", func(c *status.Cluster) bool { return c.State == status.Up }},
-	{"down", "Down", func(c *status.Cluster) bool { return c.State == status.Down }},
+	{"up", "Up", func(c *status.Cluster) bool { return c.State == states.Up }},
+	{"down", "Down", func(c *status.Cluster) bool { return c.State == states.Down }},
 	{"running", "With a run", func(c *status.Cluster) bool { return c.Run != nil }},
 	{"attention", "Need attention", func(c *status.Cluster) bool { return c.Problem() != "" }},
 }

@@ -146,6 +146,10 @@ func (f *fleet) nightly(p *v1beta1.RecoveryPlan) {
 	p.Status.Check.Commit = strings.Repeat("7be01c55d2", 4)
 	record := add(f, p.Name, &v1beta1.ClusterRecord{})
 	record.Spec.Incarnation.Rebuilt = &v1beta1.RebuiltCluster{Commit: commit, At: metav1.NewTime(now.Add(-6 * time.Hour))}
+	record.Status.Schedules = []v1beta1.ScheduleRecord{{
+		Name: "office-hours", Saved: metav1.Duration{Duration: 5 * 690 * time.Minute},
+		Since: metav1.NewMicroTime(now.Add(-4*oneDay - 18*time.Hour)),
+	}}
 	for night := range 5 {
 		ago := time.Duration(night)*oneDay + 6*time.Hour + 30*time.Minute
 		evening := f.run(fmt.Sprint(p.Name, "-evening-", night), p.Name, v1beta1.OperationTeardown, ago+11*time.Hour+32*time.Minute-4*time.Second)

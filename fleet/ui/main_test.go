@@ -135,6 +135,13 @@ func seed(t testing.TB, f *fleet) client.Client {
 			must(t, c.Get(t.Context(), client.ObjectKeyFromObject(r), record))
 			record.Spec.Incarnation.UID = cluster.UID
 			must(t, c.Update(t.Context(), record))
+			plan := &v1beta1.RecoveryPlan{}
+			must(t, c.Get(t.Context(), client.ObjectKeyFromObject(r), plan))
+			for _, entry := range r.Status.Schedules { // and that of a plan
+				entry.PlanUID = plan.UID
+				record.Status.Schedules = append(record.Status.Schedules, entry)
+			}
+			must(t, c.Status().Update(t.Context(), record))
 		}
 	}
 	return c

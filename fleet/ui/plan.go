@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/html"
-	"github.com/refloat-dev/refloat/recovery/report/why"
+	"github.com/refloat-dev/refloat/recovery/states"
 )
 
 const (
@@ -37,13 +37,10 @@ type planDetails struct {
 	Runs       []pastRun
 }
 
-// SavingsDays is for the template.
-func (planDetails) SavingsDays() int { return status.SavingsDays }
-
 type pastRun struct {
 	Name, Path, By string
 	Operation      v1beta1.Operation
-	State          why.State
+	State          states.State
 	At             time.Time
 	Took           time.Duration
 }
@@ -69,23 +66,17 @@ func planView(v *visit) error {
 		return err
 	}
 	runs := &v1beta1.RecoveryRunList{}
-	which := []client.ListOption{client.InNamespace(key.Namespace), queue.OfPlan(key.Name)}
-	if !details.Sleeps { // only the savings need the whole history
-		which = append(which, queue.Present())
-	}
-	err = v.viewer.client.List(v.ctx, runs, which...)
+	err = v.viewer.client.List(v.ctx, runs, client.InNamespace(key.Namespace), queue.OfPlan(key.Name), queue.Present())
 	if err != nil && !apierrors.IsForbidden(err) { // the overview warns about that
 		return err
 	}
-	if details.Sleeps {
-		details.Savings = status.SavingsOf(runs.Items, c.State == status.Down, v.now)
-	}
+	details.Savings = status.SavingsOf(c)
 	failovers, err := status.FailoversOfOthers(v.ctx, v.viewer.client, key)
 	if err != nil && !apierrors.IsForbidden(err) {
 		return err
 	}
 	runs.Items = append(runs.Items, failovers...)
-	details.Runs = latest(runs.Items, v.now)
+	details.Runs = latest(runs.Items)
 	recoveries := slices.DeleteFunc(runs.Items, func(r v1beta1.RecoveryRun) bool { return r.IsTeardown() })
 	history := report.HistoryOf(recoveries, key.Name, v.now.AddDate(0, 0, 1), report.MaxHistory) // clocks can differ
 	objective := 0.0
@@ -103,13 +94,13 @@ func planView(v *visit) error {
 }
 
 // latest returns the last runs, the newest first.
-func latest(runs []v1beta1.RecoveryRun, now time.Time) []pastRun {
+func latest(runs []v1beta1.RecoveryRun) []pastRun {
 	all := make([]pastRun, len(runs))
 	for i := range runs {
 		run := &runs[i]
 		all[i] = pastRun{
 			Name: run.Name, Path: runPath(run), By: requester(run), Operation: run.Spec.Operation,
-			State: why.Explain(run, now, run.Namespace).State, At: run.CreationTimestamp.Time, Took: recovery.RecoveryTime(run),
+			State: recovery.StateOf(run), At: run.CreationTimestamp.Time, Took: recovery.RecoveryTime(run),
 		}
 		if started := run.Status.StartedAt; started != nil {
 			all[i].At = started.Time

@@ -221,7 +221,7 @@ func TestFactsOfAPlan(t *testing.T) {
 		},
 		"/plans/facts/prod-eu":       {"prod-eu Active", "Paired with prod-us", "Failover policy prod-eu: a run of this policy would fail now"},
 		"/runs/facts/prod-eu-outage": {"Policy prod-eu starts no other run for this outage"},
-		"/plans/facts/dev-us":        {"Unknown while the cluster is down", "The plan gives no group access", "No teardown or rebuild is on record"},
+		"/plans/facts/dev-us":        {"Unknown while the cluster is down", "The plan gives no group access", "A night counts when the cluster returns"},
 	} {
 		a := send(t, page, path, nil, bearer(key)...)
 		a.body = tags.ReplaceAllString(a.body, " ")

@@ -182,7 +182,7 @@ func (p *planPass) result(handled schedules.Handled) {
 
 // reportNews counts how long the cluster was down, and warns about each run that could not start in time.
 func (p *planPass) reportNews(news schedules.News) {
-	p.reports = append(p.reports, func() { observeNews(p.schedule, news) })
+	p.reports = append(p.reports, func() { observeNews(p.schedule, p.plan, news) })
 	for _, t := range news.Missed {
 		p.warn(v1beta1.ReasonTimeMissed, "%s of %s missed: run %s could not start in time. Details: refloat why %[3]s",
 			t.Operation, t.Nominal, t.Run)

@@ -33,6 +33,9 @@ var (
 	savedSeconds = ctrlopts.Counter("refloat_schedule_saved_seconds_total",
 		"How long clusters of the schedule were down, counted when they return.",
 		"namespace", "schedule")
+	savedMoney = ctrlopts.Counter("refloat_schedule_saved_money_total",
+		"What that time would have cost at spec.hourlyPrice of the plans.",
+		"namespace", "schedule", "currency")
 )
 
 func observeHandled(s *v1beta1.RecoverySchedule, handledTime schedules.Handled) {
@@ -42,12 +45,14 @@ func observeHandled(s *v1beta1.RecoverySchedule, handledTime schedules.Handled) 
 	}
 }
 
-func observeNews(s *v1beta1.RecoverySchedule, news schedules.News) {
+func observeNews(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, news schedules.News) {
 	for _, t := range news.Missed {
 		timesTotal.WithLabelValues(s.Namespace, s.Name, string(t.Operation), string(t.Outcome)).Inc()
 	}
-	if news.Downtime > 0 {
-		savedSeconds.WithLabelValues(s.Namespace, s.Name).Add(news.Downtime.Seconds())
+	// Adding 0 creates the series, so that increase() includes the first night.
+	savedSeconds.WithLabelValues(s.Namespace, s.Name).Add(news.Downtime.Seconds())
+	if price, currency := schedules.Price(plan); currency != "" {
+		savedMoney.WithLabelValues(s.Namespace, s.Name, currency).Add(price * news.Downtime.Hours())
 	}
 }
 

@@ -158,6 +158,7 @@ func (p *planPass) entryIn(status *v1beta1.ClusterRecordStatus, at place, now ti
 		entry.PlanUID = p.plan.UID
 		if p.table.Unnoticed(p.recall(&entry, at, now)) {
 			entry.Since = schedules.Micro(now)
+			entry.Saved.Duration = 0
 		}
 	}
 	status.Schedules = append(status.Schedules, entry)

@@ -540,6 +540,10 @@ spec:
                       maxItems: 20
                       type: array
                       x-kubernetes-list-type: atomic
+                    saved:
+                      description: Saved is how long the cluster was down in total.
+                        A night counts when the cluster returns.
+                      type: string
                     since:
                       description: Since is when the schedule began to apply to the
                         plan. Earlier times do not count.

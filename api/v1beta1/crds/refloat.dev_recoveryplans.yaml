@@ -1928,7 +1928,7 @@ spec:
                       description: Restored is true if the run restored data.
                       type: boolean
                     result:
-                      description: Result is Succeeded, Failed or, for a drill, Interrupted.
+                      description: Result is Succeeded, Failed, Refused or Interrupted.
                       maxLength: 32
                       type: string
                   required:

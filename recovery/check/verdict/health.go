@@ -31,6 +31,9 @@ func HealthOf(plan *v1beta1.RecoveryPlan, now time.Time) Health {
 		h.CheckedAt, h.NextAt, h.Commit, h.Blockers = r.CheckedAt, r.NextAt, r.Commit, r.Findings
 		h.Deletes, h.Expiries = r.Deletes, r.Expiries
 	}
+	if Disproved(plan) {
+		h.Blockers = h.Blockers[Count(h.Blockers, v1beta1.SeverityBlocker):] // the warnings stay
+	}
 	if h.Recoverable == metav1.ConditionTrue {
 		h.Until = nextBlocking(h.Expiries, now)
 	}

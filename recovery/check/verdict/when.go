@@ -126,7 +126,7 @@ func Next(plan *v1beta1.RecoveryPlan, status metav1.ConditionStatus, suspended b
 		return time.Time{}
 	}
 	last := plan.Status.LastRun()
-	awaited := last != nil && last.Operation == v1beta1.OperationRebuild && last.Result == v1beta1.ResultFailed
+	awaited := last != nil && last.Operation == v1beta1.OperationRebuild && last.Result != v1beta1.ResultSucceeded
 	if status == metav1.ConditionUnknown || status == metav1.ConditionFalse && awaited || suspended {
 		every = min(every, unsureEvery)
 	}
@@ -212,7 +212,7 @@ const overdue = 2 * time.Hour
 // old, of another generation, or from before an expiry does not count. Nor do blockers that a later run has disproved.
 func Standing(plan *v1beta1.RecoveryPlan, now time.Time) (status metav1.ConditionStatus, why string) {
 	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
-	r, proof := plan.Status.Check, plan.Status.LastProof()
+	r := plan.Status.Check
 	switch {
 	case c == nil || r == nil || r.CheckedAt == nil:
 		return metav1.ConditionUnknown, "it has not been checked yet"
@@ -220,8 +220,8 @@ func Standing(plan *v1beta1.RecoveryPlan, now time.Time) (status metav1.Conditio
 		return metav1.ConditionUnknown, "the plan has changed since its last check"
 	case r.NextAt != nil && now.Sub(r.NextAt.Time) > Every(plan)+overdue:
 		return metav1.ConditionUnknown, "its next check is overdue: is the controller running?"
-	case c.Status == metav1.ConditionFalse && proof != nil && proof.Point == "" && proof.FinishedAt.After(r.CheckedAt.Time):
-		return metav1.ConditionUnknown, "run " + proof.Name + " has succeeded since its last check"
+	case c.Status == metav1.ConditionFalse && Disproved(plan):
+		return metav1.ConditionUnknown, "run " + plan.Status.LastProof().Name + " has succeeded since its last check"
 	case c.Status == metav1.ConditionUnknown:
 		return c.Status, c.Message
 	}
@@ -229,6 +229,12 @@ func Standing(plan *v1beta1.RecoveryPlan, now time.Time) (status metav1.Conditio
 		return metav1.ConditionUnknown, e.Subject + " has expired since the last check"
 	}
 	return c.Status, ""
+}
+
+// Disproved reports whether a run has built the cluster from Git since the last check, so that its blockers no longer hold.
+func Disproved(plan *v1beta1.RecoveryPlan) bool {
+	check, proof := plan.Status.Check, plan.Status.LastProof()
+	return check != nil && proof != nil && proof.Point == "" && check.CheckedAt.Before(&proof.FinishedAt)
 }
 
 func latest(a, b time.Time) time.Time {

@@ -78,8 +78,8 @@ func summaryOf(run *v1beta1.RecoveryRun) v1beta1.LastRun {
 		Point:      run.Status.Pinned.Point,
 		FinishedAt: metav1.NewTime(run.Status.FinishedAt.Time),
 	}
-	if recovery.OutcomeOf(run) == v1beta1.DrillInterrupted {
-		last.Result = v1beta1.ResultInterrupted
+	if run.Status.Failure != nil {
+		last.Result = v1beta1.Result(recovery.StateOf(run))
 	}
 	if last.Result == v1beta1.ResultSucceeded {
 		last.Proves = last.Operation != v1beta1.OperationTeardown && last.Operation != v1beta1.OperationFailover

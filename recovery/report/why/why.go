@@ -15,34 +15,18 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/states"
 )
 
 // Finished is the Next of a run after which nothing happens.
 const Finished = "the run has finished"
-
-// State is the state of a run in one word.
-type State string
-
-// The states of a run.
-const (
-	Queued   State = "Queued"
-	Running  State = "Running"
-	Waiting  State = "Waiting"
-	Cleaning State = "CleaningUp"
-	Failed   State = "Failed"
-	// Interrupted and Refused are failures that do not count against the plan.
-	Interrupted State = State(report.EndingInterrupted)
-	Refused     State = State(report.EndingRefused)
-	Succeeded   State = "Succeeded"
-)
 
 // Answer is the explanation of one run.
 type Answer struct {
 	Run       string            `json:"run"`
 	Plan      string            `json:"plan"`
 	Operation v1beta1.Operation `json:"operation"`
-	State     State             `json:"state"`
+	State     states.State      `json:"state"`
 	// Phase is the phase that the run is in or failed in.
 	Phase v1beta1.Phase `json:"phase,omitempty"`
 	// Reason is the reason of a failure, in one word for scripts.
@@ -84,14 +68,14 @@ func (by adviser) orEnd(run *v1beta1.RecoveryRun) string {
 // The suggested commands name the run's namespace if it is a different one.
 func Explain(run *v1beta1.RecoveryRun, now time.Time, namespace string) Answer {
 	by := adviserOf(run, namespace)
-	a := Answer{Run: run.Name, Plan: run.Spec.PlanRef.Name, Operation: run.Spec.Operation}
+	a := Answer{Run: run.Name, Plan: run.Spec.PlanRef.Name, Operation: run.Spec.Operation, State: recovery.StateOf(run)}
 	if current := recovery.Current(run); current != nil {
 		a.Phase, a.Since = current.Name, when(&current.StartedAt)
 	}
 	switch s := run.Status; {
 	case s.FinishedAt != nil && s.Failure == nil:
 		return by.succeeded(run, a)
-	case s.Failure != nil && recovery.CleaningUp(run) && s.Failure.Phase != v1beta1.PhaseCleanup:
+	case a.State == states.CleaningUp:
 		return by.cleaning(run, a)
 	case s.Failure != nil:
 		return by.failed(run, a)
@@ -109,7 +93,7 @@ func when(t *metav1.MicroTime) *time.Time {
 }
 
 func (by adviser) succeeded(run *v1beta1.RecoveryRun, a Answer) Answer {
-	a.State, a.Since, a.Next = Succeeded, when(run.Status.FinishedAt), Finished
+	a.Since, a.Next = when(run.Status.FinishedAt), Finished
 	a.Cause = "the run succeeded"
 	if c := run.Condition(v1beta1.ConditionSucceeded); c != nil && c.Message != "" {
 		a.Cause += ": " + c.Message
@@ -132,10 +116,7 @@ func (by adviser) succeeded(run *v1beta1.RecoveryRun, a Answer) Answer {
 
 func (by adviser) failed(run *v1beta1.RecoveryRun, a Answer) Answer {
 	f := run.Status.Failure
-	a.State, a.Phase, a.Reason, a.Cause = Failed, f.Phase, f.Reason, f.Message
-	if ending := report.EndingOf(f.Phase, f.Reason); ending != "" {
-		a.State = State(ending)
-	}
+	a.Phase, a.Reason, a.Cause = f.Phase, f.Reason, f.Message
 	for i := range run.Status.Phases {
 		if p := &run.Status.Phases[i]; p.Name == f.Phase {
 			a.Since = when(p.FinishedAt)
@@ -187,7 +168,7 @@ func ofPrevious(run *v1beta1.RecoveryRun, p *v1beta1.Incarnation) string {
 
 func (by adviser) cleaning(run *v1beta1.RecoveryRun, a Answer) Answer {
 	f := run.Status.Failure
-	a.State, a.Reason = Cleaning, f.Reason
+	a.Reason = f.Reason
 	a.Cause = fmt.Sprintf("the drill failed in %s: %s", f.Phase, f.Message)
 	a.Next = "Cluster " + run.Status.Target.Name + " of the drill is deleted, then the run finishes"
 	if w := run.Status.Waiting; w != nil {
@@ -210,7 +191,7 @@ func (by adviser) aboutCopy(run *v1beta1.RecoveryRun) []string {
 
 func (by adviser) queued(run *v1beta1.RecoveryRun, a Answer) Answer {
 	created := run.CreationTimestamp.Time
-	a.State, a.Since, a.Next = Queued, &created, "starts when this is done"
+	a.Since, a.Next = &created, "starts when this is done"
 	w := run.Status.Waiting
 	switch {
 	case w != nil:
@@ -229,7 +210,7 @@ func (by adviser) queued(run *v1beta1.RecoveryRun, a Answer) Answer {
 }
 
 func (by adviser) underWay(run *v1beta1.RecoveryRun, a Answer, now time.Time) Answer {
-	a.State, a.Next = Running, "the phase continues"
+	a.Next = "the phase continues"
 	asked := recovery.AskedUnfenced(run) // a run that waits for the user has no time limit
 	if deadline := recovery.Deadline(run); !asked && !deadline.IsZero() {
 		a.Until = &deadline
@@ -240,10 +221,10 @@ func (by adviser) underWay(run *v1beta1.RecoveryRun, a Answer, now time.Time) An
 		w = cmp.Or(w, &v1beta1.Waiting{For: "approval", Since: recovery.Current(run).StartedAt})
 	}
 	if w == nil {
-		a.Cause = fmt.Sprintf("%s is running", a.Phase)
+		a.Cause = fmt.Sprintf("the run is in phase %s", a.Phase)
 		return a
 	}
-	a.State, a.Since, a.Cause = Waiting, when(&w.Since), "waiting for "+w.For
+	a.Since, a.Cause = when(&w.Since), "waiting for "+w.For
 	if !asked && w.Until != nil {
 		a.Until = when(w.Until)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report/why"
+	"github.com/refloat-dev/refloat/recovery/states"
 	deletion "github.com/refloat-dev/refloat/recovery/teardown"
 )
 
@@ -127,106 +128,106 @@ func TestExplain(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		run   *v1beta1.RecoveryRun
-		state why.State
+		state states.State
 		cause string
 		next  string
 		do    string
 	}{
-		"no controller": {in(rebuild), why.Queued, "no controller has started the run", "within seconds", "check that a controller is running"},
-		"behind another run": {behind("dev-0"), why.Queued,
+		"no controller": {in(rebuild), states.Queued, "no controller has started the run", "within seconds", "check that a controller is running"},
+		"behind another run": {behind("dev-0"), states.Queued,
 			"waiting for run dev-0 on cluster dev", "starts when this is done", "refloat why dev-0"},
-		"no Git server": {waitsBecause(in(rebuild, v1beta1.PhasePreflight), "Retrying", "the preflight checks, retrying: connection refused"), why.Waiting,
+		"no Git server": {waitsBecause(in(rebuild, v1beta1.PhasePreflight), "Retrying", "the preflight checks, retrying: connection refused"), states.Waiting,
 			"connection refused", "fails in 4m", "fix the problem in the message"},
 		"a policy proposes": {waits(func() *v1beta1.RecoveryRun {
 			run := in(rebuild, v1beta1.PhaseApproval)
 			run.Spec.Proposal = &v1beta1.Proposal{NeedsApproval: true}
 			return run
-		}(), "a user to approve"), why.Waiting, "waiting for a user to approve", "fails in", "refloat report dev-1"},
-		"not approved yet": {waits(in(teardown, v1beta1.PhaseApproval), "a user other than ada to approve the deletion of Cluster dev"), why.Waiting,
+		}(), "a user to approve"), states.Waiting, "waiting for a user to approve", "fails in", "refloat report dev-1"},
+		"not approved yet": {waits(in(teardown, v1beta1.PhaseApproval), "a user other than ada to approve the deletion of Cluster dev"), states.Waiting,
 			"a user other than ada", "fails in 23h59m", "refloat run approve dev-1"},
-		"no slot": {withoutSlot(), why.Waiting, "limit 2", "fails in", "refloat get budgets"},
-		"no slot in time": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "BudgetExceeded", "TeardownBudget nightly had no free slot"), why.Refused,
+		"no slot": {withoutSlot(), states.Waiting, "limit 2", "fails in", "refloat get budgets"},
+		"no slot in time": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "BudgetExceeded", "TeardownBudget nightly had no free slot"), states.Refused,
 			"no free slot", "was not touched", "maxPerHour"},
-		"a broken budget": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "BudgetInvalid", "TeardownBudget fleet/nightly is invalid"), why.Refused,
+		"a broken budget": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "BudgetInvalid", "TeardownBudget fleet/nightly is invalid"), states.Refused,
 			"nightly", "was not touched", "fix or delete the budget"},
-		"an address is left": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "LeftoverCollides", "LoadBalancer 192.0.2.1"), why.Refused,
+		"an address is left": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "LeftoverCollides", "LoadBalancer 192.0.2.1"), states.Refused,
 			"192.0.2.1", "was not touched", "refloat check dev --now"},
-		"a drill that got another cluster": {fails(in(drill, v1beta1.PhaseBootstrap), "OlderCluster", "the kubeconfig of Cluster dev leads to a cluster that is older"), why.Failed,
+		"a drill that got another cluster": {fails(in(drill, v1beta1.PhaseBootstrap), "OlderCluster", "the kubeconfig of Cluster dev leads to a cluster that is older"), states.Failed,
 			"older", "", "before you delete Cluster dev"},
-		"the cluster exists": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "ClusterExists", "Cluster fleet/dev already exists, and the run must keep it (spec.keepExisting)"), why.Refused,
+		"the cluster exists": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "ClusterExists", "Cluster fleet/dev already exists, and the run must keep it (spec.keepExisting)"), states.Refused,
 			"exists", "was not touched", "nothing, if you keep the cluster"},
-		"paused for too long": {timesOut(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterPaused", "after 30m it still waited for Cluster dev to be unpaused"), why.Failed,
+		"paused for too long": {timesOut(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterPaused", "after 30m it still waited for Cluster dev to be unpaused"), states.Failed,
 			"unpaused", "", "spec.paused and the annotation"},
-		"a finalizer": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionBlocked", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.example.com): the cloud does not answer"), why.Waiting,
+		"a finalizer": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionBlocked", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.example.com): the cloud does not answer"), states.Waiting,
 			"finalizer machine.example.com", "fails in", "fix the controller that owns the finalizer"},
-		"a hook of a Machine": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionHook", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.cluster.x-k8s.io): Waiting for pre-terminate hooks to succeed (hooks: pre-terminate.delete.hook.machine.cluster.x-k8s.io/backup)"), why.Waiting,
+		"a hook of a Machine": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionHook", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.cluster.x-k8s.io): Waiting for pre-terminate hooks to succeed (hooks: pre-terminate.delete.hook.machine.cluster.x-k8s.io/backup)"), states.Waiting,
 			"hook.machine.cluster.x-k8s.io/backup", "fails in", "removes its annotation from the Machine"},
-		"a hook of the Cluster": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionHook", "Cluster API to delete Cluster dev; blocked by Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"), why.Waiting,
+		"a hook of the Cluster": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionHook", "Cluster API to delete Cluster dev; blocked by Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"), states.Waiting,
 			"BeforeClusterDelete", "fails in", "kubectl get extensionconfigs"},
-		"a hook that never ends": {timesOut(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionHook", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Cluster dev: Waiting for BeforeClusterDelete hook"), why.Failed,
+		"a hook that never ends": {timesOut(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionHook", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Cluster dev: Waiting for BeforeClusterDelete hook"), states.Failed,
 			"BeforeClusterDelete", "may continue", "kubectl get extensionconfigs"},
-		"a leftover": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "Leftovers", "leftovers to be deleted: Secret dev-cloud"), why.Waiting, "Secret dev-cloud", "fails in", "--dry-run=server -n fleet"},
-		"a leftover that others need": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClassInUse", "leftovers to be deleted: ClusterClass std: Cluster fleet/b uses it"), why.Waiting,
+		"a leftover": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "Leftovers", "leftovers to be deleted: Secret dev-cloud"), states.Waiting, "Secret dev-cloud", "fails in", "--dry-run=server -n fleet"},
+		"a leftover that others need": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClassInUse", "leftovers to be deleted: ClusterClass std: Cluster fleet/b uses it"), states.Waiting,
 			"Cluster fleet/b", "fails in", "kubectl patch clusterclass NAME -n fleet"},
-		"a class that others need": {fails(notDeleted(in(teardown, v1beta1.PhasePreflight)), "ClassInUse", "Cluster fleet/b uses it"), why.Refused,
+		"a class that others need": {fails(notDeleted(in(teardown, v1beta1.PhasePreflight)), "ClassInUse", "Cluster fleet/b uses it"), states.Refused,
 			"Cluster fleet/b", "was not touched", "kubectl patch clusterclass NAME -n fleet"},
-		"a volume": {waitsBecause(in(teardown, v1beta1.PhaseTeardown), "Releasing", "PersistentVolumeClaim shop/db to be released"), why.Waiting,
+		"a volume": {waitsBecause(in(teardown, v1beta1.PhaseTeardown), "Releasing", "PersistentVolumeClaim shop/db to be released"), states.Waiting,
 			"PersistentVolumeClaim shop/db", "the drain ends", "spec.teardown.drain.timeout"},
-		"Flux does not stop": {waitsBecause(in(teardown, v1beta1.PhaseTeardown), "Stopping", "Deployment flux-system/kustomize-controller to stop"), why.Waiting,
+		"Flux does not stop": {waitsBecause(in(teardown, v1beta1.PhaseTeardown), "Stopping", "Deployment flux-system/kustomize-controller to stop"), states.Waiting,
 			"kustomize-controller", "the drain ends", "kubectl get pods"},
-		"a paused Cluster": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterPaused", "Cluster dev to be unpaused; Cluster API does not delete it while it is paused"), why.Waiting,
+		"a paused Cluster": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterPaused", "Cluster dev to be unpaused; Cluster API does not delete it while it is paused"), states.Waiting,
 			"paused", "fails in", "unpause the Cluster"},
-		"no quota": {waits(in(rebuild, v1beta1.PhaseProvision), "the control plane of dev to start (InfrastructureReady: no quota)"), why.Waiting,
+		"no quota": {waits(in(rebuild, v1beta1.PhaseProvision), "the control plane of dev to start (InfrastructureReady: no quota)"), states.Waiting,
 			"no quota", "fails in 19m", "clusterctl describe cluster dev"},
-		"no pod network": {waitsBecause(in(rebuild, v1beta1.PhaseProvision, v1beta1.PhaseBootstrap), "NodesLate", "1 node of dev to be Ready, 0 are; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"), why.Waiting,
+		"no pod network": {waitsBecause(in(rebuild, v1beta1.PhaseProvision, v1beta1.PhaseBootstrap), "NodesLate", "1 node of dev to be Ready, 0 are; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"), states.Waiting,
 			"0 are", "fails in", "minReadyNodes of the plan to 0"},
-		"words of a reason in a message": {waits(in(rebuild, v1beta1.PhaseWaves), "Deployment.apps shop/web: the rollout is paused"), why.Waiting,
+		"words of a reason in a message": {waits(in(rebuild, v1beta1.PhaseWaves), "Deployment.apps shop/web: the rollout is paused"), states.Waiting,
 			"is paused", "", "check the object in the cluster"},
-		"an image": {waits(in(rebuild, v1beta1.PhaseWaves), "Deployment.apps shop/web: pod web-1: ImagePullBackOff"), why.Waiting,
+		"an image": {waits(in(rebuild, v1beta1.PhaseWaves), "Deployment.apps shop/web: pod web-1: ImagePullBackOff"), states.Waiting,
 			"ImagePullBackOff", "continues when this is done", "check the object in the cluster"},
-		"workers missing": {waits(in(rebuild, v1beta1.PhaseProvision, v1beta1.PhaseVerify), "Cluster fleet/dev to be Available (WorkersNotAvailable: 1 of 3)"), why.Waiting,
+		"workers missing": {waits(in(rebuild, v1beta1.PhaseProvision, v1beta1.PhaseVerify), "Cluster fleet/dev to be Available (WorkersNotAvailable: 1 of 3)"), states.Waiting,
 			"WorkersNotAvailable", "fails in", ""},
-		"a write that fails": {waitsBecause(in(rebuild, v1beta1.PhaseWaves), "Retrying", "RecordWaves to succeed, retrying: disk full"), why.Waiting,
+		"a write that fails": {waitsBecause(in(rebuild, v1beta1.PhaseWaves), "Retrying", "RecordWaves to succeed, retrying: disk full"), states.Waiting,
 			"disk full", "continues", "retries automatically"},
-		"nothing to wait for": {in(rebuild, v1beta1.PhaseWaves), why.Running, "Waves is running", "the phase continues", ""},
-		"no plan":             {fails(in(rebuild), "PlanNotFound", "RecoveryPlan fleet/dev does not exist"), why.Failed, "does not exist", "has finished", "create the plan"},
-		"something is lost": {loses(notDeleted(in(teardown, v1beta1.PhasePreflight)), lost), why.Refused,
+		"nothing to wait for": {in(rebuild, v1beta1.PhaseWaves), states.Running, "the run is in phase Waves", "the phase continues", ""},
+		"no plan":             {fails(in(rebuild), "PlanNotFound", "RecoveryPlan fleet/dev does not exist"), states.Failed, "does not exist", "has finished", "create the plan"},
+		"something is lost": {loses(notDeleted(in(teardown, v1beta1.PhasePreflight)), lost), states.Refused,
 			"ConfigMap shop/mine", "was not touched", "commit the objects"},
-		"unknown loss": {loses(notDeleted(in(rebuild, v1beta1.PhasePreflight)), nil), why.Refused,
+		"unknown loss": {loses(notDeleted(in(rebuild, v1beta1.PhasePreflight)), nil), states.Refused,
 			"data loss unknown", "was not touched", "refloat rebuild dev --ungraceful"},
-		"held": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "Held", "Hold fleet/load-test protects cluster dev"), why.Refused,
+		"held": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "Held", "Hold fleet/load-test protects cluster dev"), states.Refused,
 			"load-test", "was not touched", "--override holds"},
-		"cancelled": {fails(sent(in(teardown, v1beta1.PhaseTeardown)), "Cancelled", "the run was cancelled: wrong cluster"), why.Interrupted, "wrong cluster", "deletion of Cluster dev was already requested", "refloat teardown dev"},
-		"deletion hangs": {fails(sent(in(teardown, v1beta1.PhaseTeardown)), "TimedOut", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Machine m-1"), why.Failed,
+		"cancelled": {fails(sent(in(teardown, v1beta1.PhaseTeardown)), "Cancelled", "the run was cancelled: wrong cluster"), states.Interrupted, "wrong cluster", "deletion of Cluster dev was already requested", "refloat teardown dev"},
+		"deletion hangs": {fails(sent(in(teardown, v1beta1.PhaseTeardown)), "TimedOut", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Machine m-1"), states.Failed,
 			"blocked by Machine m-1", "the deletion of Cluster dev was requested and may continue", ""},
-		"drained, then cancelled": {fails(resumed(in(teardown, v1beta1.PhaseTeardown)), "Cancelled", "the run was cancelled: wrong cluster"), why.Interrupted,
+		"drained, then cancelled": {fails(resumed(in(teardown, v1beta1.PhaseTeardown)), "Cancelled", "the run was cancelled: wrong cluster"), states.Interrupted,
 			"wrong cluster", "Cluster dev was drained but not deleted: 1 of 2 external resources were released; stopped workloads were restarted", "refloat teardown dev"},
-		"not approved":      {fails(notDeleted(in(teardown, v1beta1.PhaseApproval)), "TimedOut", "Approval did not end within 24h"), why.Refused, "24h", "was not touched", "approved in time"},
-		"replaced":          {fails(notDeleted(in(rebuild, v1beta1.PhaseTeardown)), "IdentityChanged", "Cluster fleet/dev is not the one that the run recorded"), why.Failed, "not the one", "was not touched", "who else changes"},
-		"deleted by a user": {fails(in(rebuild, v1beta1.PhaseWaves), "ClusterDeleted", "Cluster fleet/dev was deleted during the run by a user or another tool"), why.Failed, "was deleted", "stays as it is", "who else"},
-		"provision late":    {fails(in(rebuild, v1beta1.PhaseProvision), "TimedOut", "Provision did not end within 20m"), why.Failed, "20m", "not verified", "clusterctl describe"},
-		"not applied":       {fails(in(rebuild, v1beta1.PhaseWaves), "NotApplied", "Deployment shop/web failed"), why.Failed, "shop/web", "stays as it is, not verified", "every object and its message"},
-		"differs":           {fails(in(rebuild, v1beta1.PhaseVerify), "NotMatching", "1 of 9 objects differs"), why.Failed, "1 of 9", "not verified", "what differs"},
+		"not approved":      {fails(notDeleted(in(teardown, v1beta1.PhaseApproval)), "TimedOut", "Approval did not end within 24h"), states.Refused, "24h", "was not touched", "approved in time"},
+		"replaced":          {fails(notDeleted(in(rebuild, v1beta1.PhaseTeardown)), "IdentityChanged", "Cluster fleet/dev is not the one that the run recorded"), states.Failed, "not the one", "was not touched", "who else changes"},
+		"deleted by a user": {fails(in(rebuild, v1beta1.PhaseWaves), "ClusterDeleted", "Cluster fleet/dev was deleted during the run by a user or another tool"), states.Failed, "was deleted", "stays as it is", "who else"},
+		"provision late":    {fails(in(rebuild, v1beta1.PhaseProvision), "TimedOut", "Provision did not end within 20m"), states.Failed, "20m", "not verified", "clusterctl describe"},
+		"not applied":       {fails(in(rebuild, v1beta1.PhaseWaves), "NotApplied", "Deployment shop/web failed"), states.Failed, "shop/web", "stays as it is, not verified", "every object and its message"},
+		"differs":           {fails(in(rebuild, v1beta1.PhaseVerify), "NotMatching", "1 of 9 objects differs"), states.Failed, "1 of 9", "not verified", "what differs"},
 		"a drill cleans up": {waits(func() *v1beta1.RecoveryRun {
 			run := fails(in(drill, v1beta1.PhaseWaves), "NotApplied", "Deployment shop/web failed")
 			recovery.RecordCleanup(run, t0.Add(time.Minute))
 			return run
-		}(), "Cluster API to delete Cluster dev"), why.Cleaning, "the drill failed in Waves: Deployment shop/web failed", "Cluster dev of the drill is deleted", "every object"},
-		"a drill stays": {fails(in(drill, v1beta1.PhaseCleanup), "TimedOut", "Cleanup did not end within 30m"), why.Failed, "30m", "Cluster dev of the drill may still exist", "blocks the deletion"},
-		"a defect":      {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "InternalError", "bug in Refloat (index out of range); the log has details"), why.Failed, "bug in Refloat", "", "this is a bug in Refloat"},
+		}(), "Cluster API to delete Cluster dev"), states.CleaningUp, "the drill failed in Waves: Deployment shop/web failed", "Cluster dev of the drill is deleted", "every object"},
+		"a drill stays": {fails(in(drill, v1beta1.PhaseCleanup), "TimedOut", "Cleanup did not end within 30m"), states.Failed, "30m", "Cluster dev of the drill may still exist", "blocks the deletion"},
+		"a defect":      {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "InternalError", "bug in Refloat (index out of range); the log has details"), states.Failed, "bug in Refloat", "", "this is a bug in Refloat"},
 		"no fence": {waits(takesOver(v1beta1.PhaseFence, func(run *v1beta1.RecoveryRun) {
 			run.Status.Failover.WaiverDigest = "a"
-		}), "a decision, because Cluster dev could not be fenced"), why.Waiting, "could not be fenced", "continues when this is done", "refloat run approve dev-1 --unfenced"},
-		"a fence":                     {waits(takesOver(v1beta1.PhaseFence, nil), "Cluster API to delete Cluster dev"), why.Waiting, "to delete Cluster dev", "otherwise Refloat asks for your decision in", ""},
-		"a switch hook":               {fails(takesOver(v1beta1.PhaseSwitch, nil), "HookFailed", "hook switch-dns answers 500"), why.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
-		"a failover called off":       {fails(takesOver(v1beta1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), why.Interrupted, "not today", "may or may not be fenced", "refloat failover back dev"},
-		"a failback from the unknown": {loses(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Fence = "" }), nil), why.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
-		"another plan is active":      {fails(in(rebuild), "NotActive", "plan other has been active"), why.Refused, "plan other has been active", "has finished", "refloat failover back dev"},
+		}), "a decision, because Cluster dev could not be fenced"), states.Waiting, "could not be fenced", "continues when this is done", "refloat run approve dev-1 --unfenced"},
+		"a fence":                     {waits(takesOver(v1beta1.PhaseFence, nil), "Cluster API to delete Cluster dev"), states.Waiting, "to delete Cluster dev", "otherwise Refloat asks for your decision in", ""},
+		"a switch hook":               {fails(takesOver(v1beta1.PhaseSwitch, nil), "HookFailed", "hook switch-dns answers 500"), states.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
+		"a failover called off":       {fails(takesOver(v1beta1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), states.Interrupted, "not today", "may or may not be fenced", "refloat failover back dev"},
+		"a failback from the unknown": {loses(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Fence = "" }), nil), states.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
+		"another plan is active":      {fails(in(rebuild), "NotActive", "plan other has been active"), states.Refused, "plan other has been active", "has finished", "refloat failover back dev"},
 		"done": {func() *v1beta1.RecoveryRun {
 			run := in(teardown, v1beta1.PhaseTeardown)
 			recovery.RecordFinish(run, t0)
 			return run
-		}(), why.Succeeded, "the run succeeded: the cluster is deleted", "the run has finished", ""},
+		}(), states.Succeeded, "the run succeeded: the cluster is deleted", "the run has finished", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := why.Explain(test.run, t0.Add(time.Minute), "fleet")
@@ -236,7 +237,7 @@ func TestExplain(t *testing.T) {
 			if test.do != "" && !slices.ContainsFunc(a.Do, func(s string) bool { return strings.Contains(s, test.do) }) {
 				t.Errorf("to do: %q, want %q", a.Do, test.do)
 			}
-			if a.Since == nil && a.State != why.Queued {
+			if a.Since == nil && a.State != states.Queued {
 				t.Error("since is missing")
 			}
 		})
@@ -266,7 +267,7 @@ func withdrawnProposal(reason string) *v1beta1.RecoveryRun {
 // TestNoRebuildAdviceForHealthyClusters checks that the advice for a withdrawn proposal is not to
 // rebuild its cluster, which is healthy.
 func TestNoRebuildAdviceForHealthyClusters(t *testing.T) {
-	for reason, state := range map[string]why.State{"Cancelled": why.Interrupted, "OutageOver": why.Interrupted, "Held": why.Refused} {
+	for reason, state := range map[string]states.State{"Cancelled": states.Interrupted, "OutageOver": states.Interrupted, "Held": states.Refused} {
 		a := why.Explain(withdrawnProposal(reason), t0, "fleet")
 		if a.State != state {
 			t.Errorf("%s: %s", reason, a.State)

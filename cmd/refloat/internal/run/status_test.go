@@ -26,7 +26,7 @@ func TestStatus(t *testing.T) {
 		p := &v1beta1.RecoveryPlan{ObjectMeta: inFleet(name)}
 		p.Spec.Cluster.Name = name
 		p.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionReady, Status: metav1.ConditionTrue}}
-		p.Status.LastRuns = []v1beta1.LastRun{{Proves: true, RecoveryTime: metav1.Duration{Duration: 482100 * time.Millisecond}, FinishedAt: metav1.NewTime(now.AddDate(0, 0, -3))}}
+		p.Status.LastRuns = []v1beta1.LastRun{{Result: v1beta1.ResultSucceeded, Proves: true, RecoveryTime: metav1.Duration{Duration: 482100 * time.Millisecond}, FinishedAt: metav1.NewTime(now.AddDate(0, 0, -3))}}
 		return p
 	}
 	c := fakeapi.Management(t, interceptor.Funcs{}, plan("dev"), plan("qa"), &clusterv1.Cluster{ObjectMeta: inFleet("dev")},
