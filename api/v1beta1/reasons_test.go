@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -50,4 +51,40 @@ func TestFewReasons(t *testing.T) {
 	if n := len(regexp.MustCompile(`\bReason\w+ += "`).FindAll(source, -1)); n == 0 || n > most {
 		t.Errorf("there are %d reasons (limit %d); use one with the same remedy, and put the detail in the message", n, most)
 	}
+}
+
+// TestTroubleshootingExplainsEveryReason keeps the page complete that users search for a reason, and free of reasons that are gone.
+func TestTroubleshootingExplainsEveryReason(t *testing.T) {
+	declared := findAll(t, "reasons.go", `\bReason\w+ += "(\w+)"`)
+	var explained []string
+	for _, cell := range findAll(t, "../../docs/reference/troubleshooting.md", "(?m)^\\| `([^|]+)` \\| [^|]+ \\| [^|]+ \\|$") {
+		explained = append(explained, strings.Split(cell, "`, `")...)
+	}
+	for _, reason := range declared {
+		if !slices.Contains(explained, reason) {
+			t.Errorf("docs/reference/troubleshooting.md lacks a row that says what %s means and what to do", reason)
+		}
+	}
+	for _, reason := range explained {
+		if !slices.Contains(declared, reason) {
+			t.Errorf("docs/reference/troubleshooting.md explains %s, which is not in reasons.go", reason)
+		}
+	}
+}
+
+// findAll returns the first group of each match in a file. It fails the test if there is no match.
+func findAll(t *testing.T, file, pattern string) []string {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var groups []string
+	for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(string(text), -1) {
+		groups = append(groups, match[1])
+	}
+	if len(groups) == 0 {
+		t.Fatalf("nothing in %s matches %s", file, pattern)
+	}
+	return groups
 }
