@@ -79,7 +79,7 @@ func ofOutage(policy *v1beta1.FailoverPolicy) []Event {
 		e.Message += fmt.Sprintf(" The policy created run %s.", e.Run)
 	} else if armed != nil && armed.Reason == v1beta1.ReasonNoCluster {
 		e.Message = fmt.Sprintf("Policy %s has reported an outage since %s. The Cluster no longer exists.", policy.Name, stamp(e.Time))
-		e.Command = fmt.Sprintf("refloat schedule wake %s -n %s", e.Plan, e.Namespace)
+		e.Command = fmt.Sprintf("refloat wake %s -n %s", e.Plan, e.Namespace)
 	} else if armed != nil && armed.Status == metav1.ConditionFalse {
 		e.Message += " The policy does not start a run: " + armed.Message + "."
 	}
@@ -290,7 +290,7 @@ func missed(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, h v1beta1.T
 	}
 	kind, operation, command := v1beta1.EventDrillMissed, "drill", "drill"
 	if h.Operation == v1beta1.DirectionRebuild {
-		kind, operation, command = v1beta1.EventRebuildLate, "rebuild", "schedule wake"
+		kind, operation, command = v1beta1.EventRebuildLate, "rebuild", "wake"
 	}
 	return one(Event{
 		ID:        idOf(kind, s.UID, plan.UID, h.Nominal),
@@ -325,7 +325,7 @@ func near(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, notified stri
 			Title: fmt.Sprintf("The cluster of plan %s/%s will be deleted at %s", s.Namespace, plan.Name, at.Format("15:04 MST")),
 			Message: refusal(plan) + fmt.Sprintf("Schedule %s deletes it. To keep it longer, snooze the teardown. Otherwise:%s",
 				s.Name, sentences(statement.Lines())),
-			Command: fmt.Sprintf("refloat schedule snooze %s -n %s --for 2h --reason WHY", plan.Name, s.Namespace),
+			Command: fmt.Sprintf("refloat snooze %s -n %s --for 2h", plan.Name, s.Namespace),
 		})
 	}
 	return nil

@@ -73,7 +73,7 @@ type Observation struct {
 	// Both are set only before the start.
 	Others []OtherPlan
 	Cycle  error
-	// Unwanted is why the schedule no longer wants the run.
+	// Unwanted is why the run lacks the schedule that it needs.
 	Unwanted string
 	// MoreUrgent is the run that a drill has to yield to; empty if there is none.
 	MoreUrgent string

@@ -80,8 +80,10 @@ type Hold struct {
 	From, Until time.Time
 	// Automatic is true if the hold stops all runs of schedules, even if they delete nothing.
 	Automatic bool
-	// Snooze is true for a hold of refloat schedule snooze.
+	// Snooze is true for a hold of refloat snooze.
 	Snooze bool
+	// Wake is true for a hold of refloat wake --for. It only stops teardowns, and its end is a time for one.
+	Wake bool
 }
 
 // String names the hold and its reason.
@@ -182,7 +184,7 @@ func (d *decider) latest() (Due, bool) {
 	var chosen *Due
 	for _, name := range []v1beta1.Direction{v1beta1.DirectionRebuild, v1beta1.DirectionTeardown} {
 		last := o.handled(name)
-		due, ok := d.table.LastOf(name, o.Since, o.Now, o.Pace)
+		due, ok := d.table.lastDue(name, *o)
 		if ok && o.open(due, last) && d.overtaken(due) {
 			d.Handled[name] = due.result(v1beta1.OutcomeSuperseded, fmt.Sprintf("a later %s replaces it", opposite(name)))
 			continue
@@ -329,6 +331,9 @@ func (t *Timetable) satisfied(due Due, state State) bool {
 func (d *decider) again() {
 	o := &d.seen
 	if next, ok := d.table.Next(o.Now, o.Pace); ok {
+		d.sooner(next.Start)
+	}
+	if next, ok := d.table.TeardownAfter(o.Now, *o); ok {
 		d.sooner(next.Start)
 	}
 	if d.table.notice == 0 {

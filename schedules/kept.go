@@ -22,7 +22,7 @@ func (t *Timetable) NextTeardown(o Observed) (time.Time, bool) {
 	}
 	after := o.Now
 	for range maxKept {
-		due, ok := t.NextOf(teardown, after, o.Pace)
+		due, ok := t.TeardownAfter(after, o)
 		if !ok {
 			break
 		}

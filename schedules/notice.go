@@ -42,7 +42,7 @@ func (d *decider) nextTeardown() (Due, bool) {
 		due.Start = d.goes
 		return due, !d.goes.IsZero()
 	}
-	due, ok := d.table.NextOf(v1beta1.DirectionTeardown, d.seen.Now, d.seen.Pace)
+	due, ok := d.table.TeardownAfter(d.seen.Now, d.seen)
 	return due, ok && d.seen.HoldAt(due.Operation, due.Start) == nil
 }
 

@@ -32,6 +32,7 @@ func HoldOf(h *v1beta1.Hold) Hold {
 		hold.Name = h.Namespace + "/" + h.Name
 	} else {
 		hold.Snooze = h.GenerateName == SnoozePrefix(h.Spec.PlanRef.Name)
+		hold.Wake = h.GenerateName == WakePrefix(h.Spec.PlanRef.Name)
 	}
 	if h.Spec.From != nil {
 		hold.From = h.Spec.From.Time

@@ -10,7 +10,10 @@ import (
 // stops reports whether a hold stops an operation. Most holds only prevent the deletion of a
 // cluster that exists.
 func (o Observed) stops(h Hold, operation v1beta1.Direction) bool {
-	return h.Automatic || operation == v1beta1.DirectionTeardown || operation == v1beta1.DirectionRebuild && o.State != Down
+	if h.Automatic || operation == v1beta1.DirectionTeardown {
+		return true
+	}
+	return operation == v1beta1.DirectionRebuild && o.State != Down && !h.Wake
 }
 
 // HoldAt returns the hold that stops an operation at a time; nil if none does. Of holds that overlap or follow
@@ -48,7 +51,7 @@ func (d *decider) held(due Due) bool {
 		return false
 	}
 	reason := v1beta1.ReasonHeld
-	if hold.Snooze {
+	if hold.Snooze || hold.Wake {
 		reason = v1beta1.ReasonSnoozed
 	}
 	switch {

@@ -99,8 +99,10 @@ func commandGroups(env cli.Env) []commandGroup {
 		{"Rebuild, test and delete clusters", []*cobra.Command{
 			run.NewCommand(env, run.Rebuild), run.NewCommand(env, run.Drill), run.NewCommand(env, run.Teardown),
 			run.NewFailoverCommand(env),
-			cli.Noun("schedule", "Simulate schedules, and wake or snooze clusters",
-				repo.NewSimulateCommand(env), run.NewCommand(env, run.Wake), cluster.NewSnoozeCommand(env), cluster.NewUnsnoozeCommand(env)),
+		}},
+		{"Nights and weekends", []*cobra.Command{
+			run.NewCommand(env, run.Wake), run.NewSleepCommand(env), cluster.NewSnoozeCommand(env),
+			cli.Noun("schedule", "Simulate a schedule", repo.NewSimulateCommand(env)),
 		}},
 		{"Follow runs", []*cobra.Command{
 			run.NewStatusCommand(env), run.NewGetCommand(env), run.NewWhyCommand(env), run.NewReportCommand(env),

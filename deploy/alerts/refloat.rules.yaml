@@ -70,7 +70,7 @@ groups:
           summary: The cluster of plan {{ $labels.namespace }}/{{ $labels.plan }} should be up and is not
           description: >-
             Schedule {{ $labels.schedule }} wants it up. See why its last rebuild failed with refloat why, and start it with
-            refloat schedule wake {{ $labels.plan }} -n {{ $labels.namespace }}.
+            refloat wake {{ $labels.plan }} -n {{ $labels.namespace }}.
       - alert: RefloatScheduleDidNotFire
         expr: time() - refloat_schedule_next_timestamp_seconds > 300
         for: 1m
@@ -87,7 +87,7 @@ groups:
           summary: Schedule {{ $labels.namespace }}/{{ $labels.schedule }} missed a {{ $labels.operation }}
           description: >-
             It did not start in time (spec.startingDeadline). The controller may have been down, or the concurrency may be
-            too low. To do it now, run refloat schedule wake or refloat teardown.
+            too low. To do it now, run refloat wake or refloat teardown.
   - name: refloat-failover
     rules:
       # No "for": the policy has already waited for spec.unhealthy.for.

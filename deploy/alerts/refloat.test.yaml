@@ -104,7 +104,7 @@ tests:
           - exp_labels: {severity: critical, namespace: fleet, schedule: night, plan: dev}
             exp_annotations:
               summary: The cluster of plan fleet/dev should be up and is not
-              description: Schedule night wants it up. See why its last rebuild failed with refloat why, and start it with refloat schedule wake dev -n fleet.
+              description: Schedule night wants it up. See why its last rebuild failed with refloat why, and start it with refloat wake dev -n fleet.
   - name: due at ten minutes and not dealt with
     interval: 1m
     input_series:
@@ -132,7 +132,7 @@ tests:
           - exp_labels: {severity: warning, namespace: fleet, schedule: night, operation: Teardown}
             exp_annotations:
               summary: Schedule fleet/night missed a Teardown
-              description: "It did not start in time (spec.startingDeadline). The controller may have been down, or the concurrency may be too low. To do it now, run refloat schedule wake or refloat teardown."
+              description: "It did not start in time (spec.startingDeadline). The controller may have been down, or the concurrency may be too low. To do it now, run refloat wake or refloat teardown."
       - {eval_time: 80m, alertname: RefloatTimeMissed, exp_alerts: []}
   - name: one cluster of two is dead for ten minutes
     interval: 1m

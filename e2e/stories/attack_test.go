@@ -116,7 +116,7 @@ func TestAfterAnAttack(t *testing.T) {
 	box.must(t, "verify", name)
 	box.must(t, "teardown", name, "--confirm", clean)
 	assertGone(t, clean)
-	box.run(t, "schedule", "wake", name, "--commit", bad).says(t, 1, "has no recovery point")
+	box.run(t, "wake", name, "--commit", bad).says(t, 1, "has no recovery point")
 
 	// The evidence has outlived all that. This is the guide's way to delete it.
 	clusters := dynamic.NewForConfigOrDie(box.management(t)).Resource(schema.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "clusters"}).Namespace("default")

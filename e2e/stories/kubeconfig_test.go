@@ -166,11 +166,11 @@ func TestKubeconfig(t *testing.T) {
 	useRoles(t, name, password, vera, otto, adam)
 
 	otto.says(0, "", "teardown", name, "--confirm", name)
-	if out := vera.kubectl(name, false, "cluster commuter is not running. To start it: refloat schedule wake commuter", identity...); strings.Count(out, "is not running") != 1 {
+	if out := vera.kubectl(name, false, "cluster commuter is not running. To start it: refloat wake commuter", identity...); strings.Count(out, "is not running") != 1 {
 		t.Errorf("the reason is repeated:\n%s", out)
 	}
 	vera.says(0, "nothing to lose", "loss", name)
-	otto.says(0, "", "schedule", "wake", name)
+	otto.says(0, "", "wake", name)
 	second := vera.kubectl(name, true, "", identity...)
 	if second == first || string(vera.stored().CA) == string(yesterday.CA) {
 		t.Errorf("the rebuild did not give a new cluster with a new CA")

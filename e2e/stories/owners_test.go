@@ -60,10 +60,10 @@ func nightWithFlux(t *testing.T, names []string) {
 	}
 
 	// The first cluster that wakes up must not bring the other one back.
-	box.run(t, "schedule", "wake", names[0]).says(t, 0, "stays suspended until Refloat rebuilds default/"+names[1])
+	box.run(t, "wake", names[0]).says(t, 0, "stays suspended until Refloat rebuilds default/"+names[1])
 	reconcileFlux(t, "night")
 	assertGone(t, names[1])
-	box.run(t, "schedule", "wake", names[1]).says(t, 0, "Kustomization default/fleet is active")
+	box.run(t, "wake", names[1]).says(t, 0, "Kustomization default/fleet is active")
 
 	// Flux has the objects again, and can remove a field that Refloat created.
 	rebuilt := clusterUID(t, names[0])
@@ -134,7 +134,7 @@ func TestArgoManagedCluster(t *testing.T) {
 	if got := managed(t, argoAPI, "Application", "clusters").GetAnnotations(); got[skip] != "true" {
 		t.Errorf("the Application is not suspended: %v", got)
 	}
-	box.must(t, "schedule", "wake", name)
+	box.must(t, "wake", name)
 	if got := managed(t, argoAPI, "Application", "clusters").GetAnnotations(); len(got) > 0 {
 		t.Errorf("the Application is not resumed: %v", got)
 	}

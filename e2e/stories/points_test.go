@@ -68,9 +68,9 @@ func TestMorningAlwaysComes(t *testing.T) {
 
 	box.must(t, "teardown", name, "--confirm", name)
 	bad := repo.commit(t, map[string]string{"state/kustomization.yaml": state + "resources: [payments.yaml]\n"})
-	box.run(t, "schedule", "wake", name).says(t, 5, "succeeded from a recovery point", "payments.yaml")
+	box.run(t, "wake", name).says(t, 5, "succeeded from a recovery point", "payments.yaml")
 	box.must(t, "teardown", name, "--confirm", name)
-	box.run(t, "schedule", "wake", name, "--before", "2020-01-01T00:00:00Z").says(t, 1, "has no recovery point from before 2020")
+	box.run(t, "wake", name, "--before", "2020-01-01T00:00:00Z").says(t, 1, "has no recovery point from before 2020")
 	fellBack(morning(t, name, 1)[0], "commit "+bad[:12]+" by test cannot be used", "payments.yaml")
 
 	repo.commit(t, map[string]string{"state/kustomization.yaml": state})
@@ -162,7 +162,7 @@ func TestFallbackSuspendsGitOps(t *testing.T) {
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
 	box.must(t, "teardown", name, "--confirm", name)
 	repo.commit(t, map[string]string{"state/more.yaml": "kind: ["})
-	box.run(t, "schedule", "wake", name, "--last-verified").says(t, 0, "GitOps is suspended")
+	box.run(t, "wake", name, "--last-verified").says(t, 0, "GitOps is suspended")
 	box.must(t, "verify", name)
 	box.run(t, "cluster", "release", name).says(t, 1, "it is unknown what the newest commit would delete")
 	box.must(t, "teardown", name, "--confirm", name)

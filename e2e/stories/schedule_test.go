@@ -250,12 +250,12 @@ func checkSchedules(t *testing.T, schedule, name string) {
 	if !strings.Contains(out, "Teardown") || !strings.Contains(out, "Rebuild") {
 		t.Errorf("simulated: %s", out)
 	}
-	box.must(t, "schedule", "snooze", name, "--for", "1h", "--reason", "a demo")
-	if r := box.run(t, "schedule", "snooze", name, "--for", "400h", "--reason", "a demo"); r.code != 2 || !strings.Contains(r.stderr, "12h") {
+	box.must(t, "snooze", name, "--for", "1h", "--reason", "a demo")
+	if r := box.run(t, "snooze", name, "--for", "400h", "--reason", "a demo"); r.code != 2 || !strings.Contains(r.stderr, "12h") {
 		t.Errorf("a snooze beyond the limit: %d %s", r.code, r.stderr)
 	}
-	box.run(t, "schedule", "unsnooze", name).says(t, 0, "is no longer snoozed", "hold/"+name+"-snooze-")
-	if r := box.run(t, "schedule", "wake", name); r.code != 0 || !strings.Contains(r.stderr, "is already running") {
+	box.run(t, "snooze", "--cancel", name).says(t, 0, "is no longer snoozed", "hold/"+name+"-snooze-")
+	if r := box.run(t, "wake", name); r.code != 0 || !strings.Contains(r.stderr, "is already running") {
 		t.Errorf("wake of a cluster that is up: %d %s", r.code, r.stderr)
 	}
 }

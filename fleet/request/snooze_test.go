@@ -49,7 +49,7 @@ func TestSnoozeAfterTheStart(t *testing.T) {
 		r.Status.Previous = &v1beta1.Incarnation{}
 		r.Status.Deletion = v1beta1.DeletionRecord{RequestedAt: &started}
 	}
-	const late = "too late: run first is already deleting cluster dev. To start it again afterward: refloat schedule wake dev"
+	const late = "too late: run first is already deleting cluster dev. To start it again afterward: refloat wake dev"
 	for name, test := range map[string]struct {
 		change func(*v1beta1.RecoveryRun)
 		says   string
@@ -140,7 +140,9 @@ func TestUnsnooze(t *testing.T) {
 	delayed := &v1beta1.ClusterRecord{Namespace: "fleet", Name: "dev"}
 	delayed.Status.Schedules = []v1beta1.ScheduleRecord{{
 		Name: nightly().Name, PlanUID: planNamed("dev").UID,
-		Transitions: []v1beta1.Transition{{Operation: v1beta1.DirectionTeardown, Outcome: v1beta1.OutcomePostponed}},
+		Transitions: []v1beta1.Transition{{
+			Operation: v1beta1.DirectionTeardown, Outcome: v1beta1.OutcomePostponed, At: metav1.NewMicroTime(evening.Add(3 * time.Hour)),
+		}},
 	}}
 	audit := &v1beta1.Hold{
 		Namespace: "fleet", Name: "dev-x7k2p", GenerateName: "dev-",

@@ -26,11 +26,12 @@ type Teardown struct {
 // Latest returns until when the teardown can be delayed.
 func (t Teardown) Latest() time.Time { return t.Due.Add(t.Limit) }
 
-// agenda has the schedules, records and runs of one namespace.
+// agenda has the schedules, records, runs and holds of one namespace.
 type agenda struct {
 	schedules v1beta1.RecoveryScheduleList
 	records   v1beta1.ClusterRecordList
 	runs      v1beta1.RecoveryRunList
+	holds     v1beta1.HoldList
 }
 
 func readAgenda(ctx context.Context, c client.Reader, namespace string) (*agenda, error) {
@@ -44,21 +45,20 @@ func readAgenda(ctx context.Context, c client.Reader, namespace string) (*agenda
 	if err := c.List(ctx, &a.runs, client.InNamespace(namespace)); err != nil {
 		return nil, fmt.Errorf("list the runs: %w", err)
 	}
+	if err := c.List(ctx, &a.holds, client.InNamespace(namespace)); err != nil {
+		return nil, fmt.Errorf("list the holds: %w", err)
+	}
 	return a, nil
 }
 
 // teardowns returns the first teardown of all schedules of a plan, and the one with the strictest
 // limit.
 func (a *agenda) teardowns(plan *v1beta1.RecoveryPlan, now time.Time) (first, strictest Teardown) {
-	for i := range a.schedules.Items {
-		s := &a.schedules.Items[i]
-		selects, err := schedules.Selector(&s.Spec)
-		if err != nil || s.Spec.Teardown == nil || s.Spec.Suspend || !selects(plan) {
-			continue
-		}
+	for _, n := range a.nights(plan, now) {
+		s := n.schedule
 		due, ok := a.requestedTeardown(s, plan)
 		if !ok {
-			due, ok = a.teardownOf(s, plan, now)
+			due, ok = n.teardown()
 		}
 		one := Teardown{Schedule: s.Name, Due: due, Limit: schedules.MaxSnooze(&s.Spec)}
 		if ok && (first.Schedule == "" || one.Due.Before(first.Due)) {
@@ -97,7 +97,7 @@ func (a *agenda) caveat(plan *v1beta1.RecoveryPlan) string {
 	for _, run := range a.unfinished(plan) {
 		switch cluster := plan.Spec.Cluster.Name; {
 		case consent.Leaves(run):
-			return fmt.Sprintf("too late: run %s is already deleting cluster %s. To start it again afterward: refloat schedule wake %s",
+			return fmt.Sprintf("too late: run %s is already deleting cluster %s. To start it again afterward: refloat wake %s",
 				run.Name, cluster, plan.Name)
 		case run.Spec.Ignores(v1beta1.OverrideHolds):
 			return fmt.Sprintf("the snooze does not stop run %s, which overrides holds and deletes cluster %s. To stop it: refloat run cancel %[1]s",
@@ -110,27 +110,43 @@ func (a *agenda) caveat(plan *v1beta1.RecoveryPlan) string {
 	return ""
 }
 
-// inGrace limits how long ago a delayed teardown was due.
-const inGrace = 8 * 24 * time.Hour
+// night is a schedule that deletes the cluster of a plan, with what it knows about the plan.
+type night struct {
+	schedule *v1beta1.RecoverySchedule
+	table    *schedules.Timetable
+	seen     schedules.Observed
+}
 
-// teardownOf returns the teardown that a snooze now applies to: a delayed one, or the next one.
-func (a *agenda) teardownOf(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
-	table, err := schedules.Compile(&s.Spec, nil)
-	if err != nil {
-		return time.Time{}, false
-	}
-	var entry *v1beta1.ScheduleRecord
-	for i := range a.records.Items {
-		if record := &a.records.Items[i]; record.Name == plan.Spec.Cluster.Name {
-			entry = record.Status.Schedule(s.Name, plan.UID)
+// nights returns the schedules that delete the cluster of a plan.
+func (a *agenda) nights(plan *v1beta1.RecoveryPlan, now time.Time) (all []night) {
+	for i := range a.schedules.Items {
+		s := &a.schedules.Items[i]
+		table, err := schedules.Compile(&s.Spec, nil)
+		if err != nil || !schedules.TearsDown(s, plan) {
+			continue
 		}
-	}
-	seen := table.Recall(s, plan, entry, now)
-	if p := seen.Postponed; p != nil && p.Operation == v1beta1.DirectionTeardown {
-		if due, ok := table.LastOf(v1beta1.DirectionTeardown, now.Add(-inGrace), now, seen.Pace); ok {
-			return due.Start, true
+		var entry *v1beta1.ScheduleRecord
+		for i := range a.records.Items {
+			if record := &a.records.Items[i]; record.Name == plan.Spec.Cluster.Name {
+				entry = record.Status.Schedule(s.Name, plan.UID)
+			}
 		}
+		seen := table.Recall(s, plan, entry, now)
+		for i := range a.holds.Items {
+			if hold := &a.holds.Items[i]; hold.Covers(plan.Namespace, map[string]bool{plan.Name: true}) {
+				seen.Holds = append(seen.Holds, schedules.HoldOf(hold))
+			}
+		}
+		all = append(all, night{s, table, seen})
 	}
-	due, ok := table.NextOf(v1beta1.DirectionTeardown, now, seen.Pace)
+	return all
+}
+
+// teardown returns the teardown that a snooze now applies to: a delayed one, or the next one.
+func (n night) teardown() (time.Time, bool) {
+	if p := n.seen.Postponed; p != nil && p.Operation == v1beta1.DirectionTeardown {
+		return p.At.Add(n.seen.Pace.Jitter), true
+	}
+	due, ok := n.table.TeardownAfter(n.seen.Now, n.seen)
 	return due.Start, ok
 }

@@ -31,14 +31,10 @@ func Unsnooze(ctx context.Context, c client.Client, now time.Time, plans ...*v1b
 	if err != nil {
 		return nil, err
 	}
-	holds := &v1beta1.HoldList{}
-	if err := c.List(ctx, holds, client.InNamespace(plans[0].Namespace)); err != nil {
-		return nil, fmt.Errorf("list the holds: %w", err)
-	}
 	var all []Unsnoozed
 	var failed error
 	for _, plan := range plans {
-		snoozes, others := holdsOf(plan, holds.Items, now)
+		snoozes, others := holdsOf(plan, a.holds.Items, now)
 		var one Unsnoozed
 		for _, hold := range snoozes {
 			if err := c.Delete(ctx, hold, client.Preconditions{UID: &hold.UID}); client.IgnoreNotFound(err) != nil {
@@ -60,7 +56,7 @@ func holdsOf(plan *v1beta1.RecoveryPlan, holds []v1beta1.Hold, now time.Time) (s
 	for i := range holds {
 		switch hold := &holds[i]; {
 		case !hold.InForce(now) || !hold.Covers(plan.Namespace, names):
-		case hold.Spec.PlanRef != nil && hold.GenerateName == schedules.SnoozePrefix(plan.Name):
+		case schedules.HoldOf(hold).Snooze:
 			snoozes = append(snoozes, hold)
 		default:
 			others = append(others, hold)

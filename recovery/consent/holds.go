@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 // SayHold describes a hold and what it holds.
@@ -25,6 +26,9 @@ func SayHold(h *v1beta1.Hold, what string) string {
 
 // HeldInQueue returns the hold that keeps a run from starting; empty if none does.
 func HeldInQueue(o recovery.Observation) string {
+	if schedules.IsSleep(o.Run) { // it fails instead, because nobody expects it hours later
+		return ""
+	}
 	for i := range o.Holds {
 		if h := &o.Holds[i]; h.Spec.Runs == v1beta1.HoldAutomatic && binds(h, o) {
 			return "the end of a hold: " + SayHold(h, "stops automatic runs")
@@ -53,6 +57,12 @@ func HeldBy(o recovery.Observation, cluster string) *recovery.Fault {
 func binds(h *v1beta1.Hold, o recovery.Observation) bool {
 	if !h.InForce(o.Now) {
 		return false
+	}
+	if schedules.IsSleep(o.Run) { // it does no more than the schedule could
+		return true
+	}
+	if schedules.HoldOf(h).Wake && h.Spec.Runs != v1beta1.HoldAutomatic { // a wake that fails must be able to fall back
+		return o.Run.IsTeardown()
 	}
 	// A tool may apply a run again that created the cluster after the backup, which would create a second one.
 	reapplied := h.Labels[keys.LabelHeldByRestore] != "" && AppliedFromFile(o.Run)

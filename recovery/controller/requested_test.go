@@ -93,7 +93,7 @@ func TestRequestThatIsOutOfDate(t *testing.T) {
 	}
 }
 
-// TestRequestedBy checks that a change of a schedule wakes those of its runs that have not started,
+// TestRequestedBy checks that a change of a wakes those of its runs that have not started,
 // and no others.
 func TestRequestedBy(t *testing.T) {
 	w := newWorld(t)

@@ -136,8 +136,7 @@ func pointless(o recovery.Observation) *recovery.Fault {
 			"RecoveryPlan %s/%s does not exist; create it, then start another run",
 			run.Namespace, run.Spec.PlanRef.Name)
 	case o.Unwanted != "":
-		return recovery.Faultf(v1beta1.ReasonInterrupted,
-			"schedule %s, which requested the run, %s; nothing was done", run.Spec.Schedule.Name, o.Unwanted)
+		return recovery.Faultf(v1beta1.ReasonInterrupted, "%s; nothing was done", o.Unwanted)
 	case !run.CreationTimestamp.IsZero() && !o.Now.Add(o.ClocksDiffer).Before(latestStart(run)):
 		return notStarted(o)
 	}

@@ -65,7 +65,7 @@ func idleForLong(run, waiting *v1beta1.RecoveryRun) bool {
 }
 
 func whyNotUp(run *v1beta1.RecoveryRun, other recovery.OtherPlan, runs []*v1beta1.RecoveryRun) string {
-	cluster, wake := other.Cluster, fmt.Sprintf("refloat schedule wake %s -n %s", other.Name, run.Namespace)
+	cluster, wake := other.Cluster, fmt.Sprintf("refloat wake %s -n %s", other.Name, run.Namespace)
 	failed := failedSince(run, runs)
 	switch {
 	case other.Missing:

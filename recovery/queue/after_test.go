@@ -42,7 +42,7 @@ func TestAfterOthers(t *testing.T) {
 		"it is up":                        {"Rebuild", "", up, starts},
 		"it is being rebuilt":             {"Rebuild", "Rebuild", up, "waits for plan shared to be up (spec.after): run r"},
 		"it is verified, but not done":    {"Rebuild", "Failover started maker verified", up, starts},
-		"it is down":                      {"Rebuild", "", down, "fails: its cluster is down. To start it: refloat schedule wake shared"},
+		"it is down":                      {"Rebuild", "", down, "fails: its cluster is down. To start it: refloat wake shared"},
 		"its schedule has not started it": {"Rebuild scheduled", "", down, "waits for plan shared to be up (spec.after): its cluster is down"},
 		"its rebuild was refused":         {"Rebuild", "Rebuild failed", up, "fails: its rebuild failed. See refloat why r"},
 		"its rebuild was not needed":      {"Rebuild", "Rebuild needless", up, starts},

@@ -93,7 +93,7 @@ spec:
       messageExpression: "'to change the annotation refloat.dev/earlier-authors, refloat.dev/changed-by must be the user who makes this change: ' + request.userInfo.username"
     # No schema refuses an annotation, and a user who sets this one expects the cluster to stay.
     - expression: "!object.metadata.?annotations[?'refloat.dev/snooze-until'].hasValue()"
-      message: the annotation refloat.dev/snooze-until has no effect; remove it, and create a Hold or run refloat schedule snooze
+      message: the annotation refloat.dev/snooze-until has no effect; remove it, and create a Hold or run refloat snooze
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

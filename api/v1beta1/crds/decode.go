@@ -27,7 +27,7 @@ func Decode(document []byte, into metav1.Object) error {
 		return errors.New("metadata.name is missing")
 	}
 	if _, set := into.GetAnnotations()[keys.AnnotationSnoozeUntil]; set {
-		return fmt.Errorf("the annotation %s has no effect; remove it, and create a Hold or run refloat schedule snooze",
+		return fmt.Errorf("the annotation %s has no effect; remove it, and create a Hold or run refloat snooze",
 			keys.AnnotationSnoozeUntil)
 	}
 	return nil

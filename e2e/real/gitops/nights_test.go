@@ -202,7 +202,7 @@ func (b *bed) wakeWithBadTemplate(template, says string) *cluster {
 	b.commit(map[string]string{"charts/shop/templates/bad.yaml": template})
 	b.edit(publishBad)
 	const fellBack = 5
-	woken := b.Run("schedule", "wake", plan)
+	woken := b.Run("wake", plan)
 	if b.t.Log(woken.Stderr); woken.Code != fellBack || !strings.Contains(woken.Stderr, says) {
 		b.t.Fatalf("the wake exits with %d, and must say %q", woken.Code, says)
 	}

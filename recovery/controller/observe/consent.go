@@ -94,14 +94,35 @@ func (r *Observer) approvals(ctx context.Context, o *recovery.Observation) error
 // have changed while no controller was running.
 func (r *Observer) schedule(ctx context.Context, o *recovery.Observation) error {
 	by := o.Run.Spec.Schedule
-	if by == nil || o.Plan == nil || o.Run.DeletionTimestamp != nil {
+	switch {
+	case o.Plan == nil || o.Run.DeletionTimestamp != nil:
 		return nil
+	case by == nil:
+		return r.sleep(ctx, o)
 	}
 	schedule, err := r.scheduleOf(ctx, o)
 	if err != nil {
 		return fmt.Errorf("read schedule %s/%s: %w", o.Run.Namespace, by.Name, err)
 	}
-	o.Unwanted = schedules.Unwanted(by, schedule, o.Plan)
+	if why := schedules.Unwanted(by, schedule, o.Plan); why != "" {
+		o.Unwanted = fmt.Sprintf("schedule %s, which requested the run, %s", by.Name, why)
+	}
+	return nil
+}
+
+// sleep checks that a schedule would delete the cluster of a sleep anyway. Admission cannot see that, and developers
+// must not delete other clusters.
+func (r *Observer) sleep(ctx context.Context, o *recovery.Observation) error {
+	if !schedules.IsSleep(o.Run) {
+		return nil
+	}
+	all := &v1beta1.RecoveryScheduleList{}
+	if err := r.Reader.List(ctx, all, client.InNamespace(o.Run.Namespace)); err != nil {
+		return fmt.Errorf("list the schedules: %w", err)
+	}
+	if !slices.ContainsFunc(all.Items, func(s v1beta1.RecoverySchedule) bool { return schedules.TearsDown(&s, o.Plan) }) {
+		o.Unwanted = "plan " + o.Plan.Name + " cannot sleep, because no active schedule has a teardown for it"
+	}
 	return nil
 }
 

@@ -122,7 +122,7 @@ func (i Issuer) activeCluster(ctx context.Context, plan *v1beta1.RecoveryPlan) (
 			return admin, p, nil
 		}
 	}
-	return nil, plans[0], fmt.Errorf("cluster %s is not running. To start it: refloat schedule wake %s -n %s",
+	return nil, plans[0], fmt.Errorf("cluster %s is not running. To start it: refloat wake %s -n %s",
 		plans[0].Spec.Cluster.Name, plans[0].Name, plan.Namespace)
 }
 

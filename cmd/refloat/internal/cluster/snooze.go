@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -19,21 +20,26 @@ type snoozeOptions struct {
 	plans         planChoice
 	reason, until string
 	length        time.Duration
+	cancel        bool
 }
 
-// NewSnoozeCommand returns refloat schedule snooze.
+// defaultSnooze is the length of a snooze without --for and --until.
+const defaultSnooze = 2 * time.Hour
+
+// NewSnoozeCommand returns refloat snooze.
 func NewSnoozeCommand(env cli.Env) *cobra.Command {
 	o := &snoozeOptions{}
 	cmd := &cobra.Command{
-		Use:   "snooze PLAN --until 23:00 --reason WHY",
+		Use:   "snooze PLAN | -l SELECTOR",
 		Short: "Delay a scheduled teardown",
-		Long: `Delay the next scheduled teardown of a cluster. --until is in the time zone of your terminal, and
---for counts from now. spec.teardown.maxSnooze of the schedule limits the delay.
+		Long: `Delay the next scheduled teardown of a cluster, by default until two hours from now. --until is in the
+time zone of your terminal. spec.teardown.maxSnooze of the schedule limits the delay.
 
-The teardown runs when the snooze ends, unless the next rebuild is due. To end the snooze early:
-refloat schedule unsnooze PLAN`,
-		Example: `  refloat schedule snooze dev-eu --until 23:00 --reason "release night"
-  refloat schedule snooze -l team=shop --for 3h --reason "load test"`,
+The teardown runs when the snooze ends, unless the next rebuild is due. --cancel ends all snoozes of the
+cluster now; those of other users need the right to override holds.`,
+		Example: `  refloat snooze dev-1 --for 3h
+  refloat snooze -l team=shop --until 23:00 --reason "release night"
+  refloat snooze dev-1 --cancel`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			now := time.Now()
 			until, err := o.end(now)
@@ -44,7 +50,10 @@ refloat schedule unsnooze PLAN`,
 			if err != nil {
 				return err
 			}
-			done, err := request.Snooze(cmd.Context(), c, now, until, strings.TrimSpace(o.reason), plans...)
+			if o.cancel {
+				return unsnooze(cmd.Context(), env, c, plans)
+			}
+			done, err := request.Snooze(cmd.Context(), c, now, until, cmp.Or(strings.TrimSpace(o.reason), "snoozed"), plans...)
 			for _, one := range done {
 				env.Say("%s", one.Message)
 				env.Print("hold/%s created", one.Hold.Name)
@@ -59,17 +68,20 @@ refloat schedule unsnooze PLAN`,
 	flags := cmd.Flags()
 	flags.StringVar(&o.reason, "reason", "", "reason, shown to other users")
 	flags.StringVar(&o.until, "until", "", `when the snooze ends: 23:00, "Fri 23:00" or 2026-12-01T22:00:00Z`)
-	cli.DurationVar(flags, &o.length, "for", 0, "how long, instead of --until")
+	cli.DurationVar(flags, &o.length, "for", 0, "how long, from now (default 2h)")
+	flags.BoolVar(&o.cancel, "cancel", false, "end the snooze; a delayed teardown starts right away")
 	return cmd
 }
 
 // end checks the flags and returns when the snooze ends.
 func (o *snoozeOptions) end(now time.Time) (time.Time, error) {
-	if strings.TrimSpace(o.reason) == "" || (o.until != "") == (o.length > 0) {
-		return time.Time{}, cli.UsageError(`--reason and either --until or --for are required, e.g. --until 23:00 --reason "load test"`)
-	}
-	if o.until == "" {
-		return now.Add(o.length), nil
+	switch {
+	case o.until != "" && o.length > 0:
+		return time.Time{}, cli.UsageError("give either --until or --for")
+	case o.cancel && (o.until != "" || o.length > 0):
+		return time.Time{}, cli.UsageError("--cancel cannot be combined with --until or --for")
+	case o.until == "":
+		return now.Add(cmp.Or(o.length, defaultSnooze)), nil
 	}
 	until, err := request.ParseUntil(o.until, now)
 	if err != nil {
@@ -78,32 +90,15 @@ func (o *snoozeOptions) end(now time.Time) (time.Time, error) {
 	return until, nil
 }
 
-// NewUnsnoozeCommand returns refloat schedule unsnooze.
-func NewUnsnoozeCommand(env cli.Env) *cobra.Command {
-	choice := &planChoice{}
-	cmd := &cobra.Command{
-		Use:   "unsnooze PLAN",
-		Short: "End a snooze early",
-		Long: `End all snoozes of a cluster. Those of other users need the right to override holds. Other holds stay.
-
-If the time of the teardown has passed, the schedule deletes the cluster right away.`,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, plans, err := choice.find(cmd.Context(), env, args)
-			if err != nil {
-				return err
-			}
-			done, err := request.Unsnooze(cmd.Context(), c, time.Now(), plans...)
-			for _, one := range done {
-				env.Say("%s", one.Message)
-				for _, name := range one.Deleted {
-					env.Print("hold/%s deleted", name)
-				}
-			}
-			return cli.Explain(err, "unsnooze")
-		},
+func unsnooze(ctx context.Context, env cli.Env, c client.Client, plans []*v1beta1.RecoveryPlan) error {
+	done, err := request.Unsnooze(ctx, c, time.Now(), plans...)
+	for _, one := range done {
+		env.Say("%s", one.Message)
+		for _, name := range one.Deleted {
+			env.Print("hold/%s deleted", name)
+		}
 	}
-	choice.addTo(cmd)
-	return cmd
+	return cli.Explain(err, "end the snooze")
 }
 
 // planChoice lets a command take the name of a plan or a label selector.

@@ -76,7 +76,10 @@ of the standby, and calls the drillURL of each hook. It changes neither of the t
 		operation: v1beta1.OperationRebuild, use: "wake", keep: true,
 		short: "Start a cluster that is down",
 		long: `Start a cluster that is down: Refloat recreates it from Git, as 'refloat rebuild' does. It
-leaves a cluster that exists alone, so there is nothing to confirm.`,
+leaves a cluster that exists alone, so there is nothing to confirm.
+
+The cluster stays up until the next teardown of its schedule. With --for, it goes down again after that
+time, unless the schedule wants it up then.`,
 	}
 )
 
@@ -105,6 +108,8 @@ type runOptions struct {
 	compromised bool
 	// keep is how long a drill keeps its copy.
 	keep time.Duration
+	// awake is how long a woken cluster stays up; 0 for until its next teardown.
+	awake time.Duration
 	// rehearse makes a drill rehearse a failover. to is the plan that takes over; empty for that of the plan.
 	rehearse bool
 	to       string
@@ -138,6 +143,9 @@ func NewCommand(env cli.Env, op Operation) *cobra.Command {
 	}
 	if op.operation != v1beta1.OperationTeardown && !op.keep {
 		flags.BoolVar(&o.compromised, "compromised", false, "after an attack: trust nothing since --before, and keep the old cluster")
+	}
+	if op.keep {
+		cli.DurationVar(flags, &o.awake, "for", 0, "how long the cluster stays up, from now")
 	}
 	if op.confirm {
 		o.addOverrides(flags)
@@ -195,6 +203,9 @@ func startRun(ctx context.Context, env cli.Env, op Operation, o *runOptions, pla
 
 // startPlan starts the run of one plan, unless it is already running or has nothing to do.
 func startPlan(ctx context.Context, env cli.Env, c client.WithWatch, plan *v1beta1.RecoveryPlan, op Operation, o *runOptions) error {
+	if err := o.keepAwake(ctx, env, c, plan); err != nil {
+		return err
+	}
 	if op.confirm || op.keep {
 		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
 			return attach(ctx, env, c, run, op, o)
@@ -293,6 +304,9 @@ func wake(ctx context.Context, env cli.Env, c client.WithWatch, plan *v1beta1.Re
 func notCreated(err error) error {
 	if _, ok := errors.AsType[*request.UnansweredError](err); ok {
 		return cli.WithCode(cli.ExitStillRunning, err)
+	}
+	if refused, ok := errors.AsType[request.RefusedError](err); ok {
+		return refused
 	}
 	return cli.Explain(err, "create the run")
 }

@@ -113,6 +113,9 @@ func startSeveral(ctx context.Context, env cli.Env, c client.WithWatch, namespac
 	}
 	var runs []*v1beta1.RecoveryRun
 	for i, one := range requests {
+		if err := o.keepAwake(ctx, env, c, &plans[i]); err != nil {
+			return fmt.Errorf("plan %s: %w; the runs above continue, and no further one was started", plans[i].Name, err)
+		}
 		switch run, err := one.start(); {
 		case err != nil:
 			return fmt.Errorf("plan %s: %w; the runs above continue, and no further one was started", plans[i].Name, notCreated(err))

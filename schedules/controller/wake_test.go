@@ -1,0 +1,60 @@
+package controller_test
+
+import (
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/schedules"
+)
+
+// wake brings the cluster up, with the hold of refloat wake --for.
+func (w *world) wake(until string) {
+	w.t.Helper()
+	w.down["dev"] = false
+	w.must(w.c.Create(w.t.Context(), &v1beta1.Hold{
+		Namespace: w.ns, GenerateName: schedules.WakePrefix("dev"),
+		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time(until))), Reason: "woken"},
+	}))
+}
+
+func TestWakeEndsAtNight(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(nil)
+	w.at("20:00", s)
+	w.finish()
+	w.at("21:00", s)
+	w.wake("23:00")
+	w.at("21:01", s)
+	w.nextTeardown(s, "23:00")
+	w.emitted()
+	w.at("22:45", s)
+	w.tells("will be deleted at 23:00")
+	w.runs(1)
+	if again := w.again["dev"]; !again.Equal(w.time("23:00")) {
+		t.Errorf("to be called up at %s", again)
+	}
+	w.at("23:00", s)
+	w.runs(2)
+	w.finish()
+
+	// The ended hold has no effect on a later wake without --for, nor on the morning.
+	w.down["dev"] = false
+	w.at("23:10", s)
+	w.runs(2)
+	w.down["dev"] = true
+	w.at("1 08:00", s)
+	w.runs(3)
+	w.outcome(s, v1beta1.DirectionRebuild, "1 08:00", v1beta1.OutcomeRequested)
+}
+
+func TestWakeThatEndsByDayDeletesNothing(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(nil)
+	w.wake("14:00")
+	w.at("13:00", s)
+	w.nextTeardown(s, "20:00")
+	w.at("14:00", s)
+	w.runs(0)
+}
