@@ -21,7 +21,7 @@ import (
 func guides(t *testing.T) map[string]string {
 	t.Helper()
 	files := []string{"../../README.md", "../../SCOPE.md", "../../CHANGELOG.md"}
-	for _, dir := range []string{"", "start", "guides", "guides/providers", "reference", "internals", "decisions"} {
+	for _, dir := range []string{"", "start", "guides", "reference", "internals", "decisions"} {
 		pages, err := filepath.Glob(filepath.Join("../../docs", dir, "*.md"))
 		if err != nil || len(pages) == 0 {
 			t.Fatalf("no page in docs/%s: %v", dir, err)

@@ -12,7 +12,7 @@ import (
 )
 
 // Backup describes how a run uses a backup tool. An object of the kind is a source: it says what the tool backs
-// up, and where to. The guide docs/guides/data-tools.md lists the variables of the expressions.
+// up, and where to. docs/reference/product-files.md lists the variables of the expressions.
 type Backup struct {
 	// When is an optional condition for a manifest to be a source.
 	When Value `json:"when"`

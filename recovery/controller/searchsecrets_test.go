@@ -129,7 +129,7 @@ func (s secretServer) RoundTrip(request *http.Request) (*http.Response, error) {
 	return out.Result(), err
 }
 
-// judgeSecret fails if a run gave its new cluster another copy than docs/guides/second-cluster.md promises.
+// judgeSecret fails if a run gave its new cluster another copy than docs/reference/secrets.md promises.
 func (t *team) judgeSecret(run *v1beta1.RecoveryRun, before situation) {
 	if run.Status.Pinned == nil {
 		return

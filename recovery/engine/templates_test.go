@@ -139,7 +139,7 @@ func liveNames(t *testing.T, path string, in any) {
 	}
 }
 
-// TestProviderExamples plans and drills the examples of the guides in docs/guides/providers.
+// TestProviderExamples plans and drills the examples that docs/guides/providers.md lists.
 func TestProviderExamples(t *testing.T) {
 	plans, _ := filepath.Glob("../../examples/providers/*/plan.yaml")
 	if len(plans) == 0 {

@@ -1,4 +1,4 @@
-# Rebuilds the cluster "dev" on EKS. See docs/guides/providers/aws.md.
+# Rebuilds the cluster "dev" on EKS. See docs/guides/providers.md.
 apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}

@@ -1,4 +1,4 @@
-# Rebuilds the cluster "dev" on ROSA. See docs/guides/openshift.md.
+# Rebuilds the cluster "dev" on ROSA. See docs/reference/openshift.md.
 apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}

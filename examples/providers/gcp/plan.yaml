@@ -1,4 +1,4 @@
-# Rebuilds the cluster "dev" on Google Cloud. See docs/guides/providers/gcp.md.
+# Rebuilds the cluster "dev" on Google Cloud. See docs/guides/providers.md.
 apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}
@@ -26,7 +26,7 @@ spec:
       - target: {kind: MachineDeployment}
         patch: "spec: {replicas: 1}"
     overrides:
-      # The cloud controller manager runs in drills with its real credentials. Check its settings first: see the guide.
+      # The cloud controller manager runs in drills with its real credentials. Check its settings first: see docs/reference/providers.md.
       - namespace: kube-system
         name: "*cloud-controller-manager"
         action: Keep

@@ -1,4 +1,4 @@
-# Rebuilds the cluster "dev" on Proxmox VE. See docs/guides/providers/proxmox.md.
+# Rebuilds the cluster "dev" on Proxmox VE. See docs/guides/providers.md.
 apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}
