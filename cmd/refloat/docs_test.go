@@ -28,6 +28,11 @@ func guides(t *testing.T) map[string]string {
 		}
 		files = append(files, pages...)
 	}
+	tutorials, err := filepath.Glob("../../docs/tutorials/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	files = append(files, tutorials...)
 	out := map[string]string{}
 	for _, file := range files {
 		text, err := os.ReadFile(file)
