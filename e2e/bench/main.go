@@ -37,7 +37,7 @@ func main() {
 	flag.StringVar(&s.olderSource, "older-source", "", "the checkout of that command, for its kinds")
 	flag.StringVar(&s.only, "only", "",
 		"measure only apply, loss, history, atonce, preflight, points, snapshots, try, charts, page, overlays, "+
-			"rebuilds, starved, nights or shards")
+			"commands, rebuilds, starved, nights or shards")
 	s.scale.add()
 	flag.StringVar(&s.cases, "cases", "", "directory with the folders kube-prometheus and charts")
 	flag.Parse()
@@ -67,6 +67,7 @@ func run(ctx context.Context, out io.Writer, s settings) error {
 		{"try", benchTry},
 		{"charts", benchCharts},
 		{"page", benchPage},
+		{"commands", benchCommands},
 		{"overlays", benchOverlays},
 		{"rebuilds", benchRebuilds},
 		{"starved", benchStarved},
