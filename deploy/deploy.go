@@ -4,7 +4,9 @@ package deploy
 
 import (
 	"embed"
+	"slices"
 
+	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/yamldoc"
@@ -40,4 +42,21 @@ func GitOps() ([]*unstructured.Unstructured, error) {
 
 func decoded(names ...string) ([]*unstructured.Unstructured, error) {
 	return yamldoc.ReadAll[unstructured.Unstructured](files, names...)
+}
+
+// Developer is the role that may wake, sleep and snooze chosen plans.
+const Developer = "refloat-developer"
+
+// RolesThatMay returns the names of the roles for users that have a right, the weakest first.
+func RolesThatMay(verb, group, resource string) (names []string) {
+	roles, _ := yamldoc.ReadAll[rbacv1.ClusterRole](files, "access/users.yaml") // it is built in, and tests read it
+	allows := func(rule rbacv1.PolicyRule) bool {
+		return slices.Contains(rule.Verbs, verb) && slices.Contains(rule.APIGroups, group) && slices.Contains(rule.Resources, resource)
+	}
+	for _, role := range roles {
+		if slices.ContainsFunc(role.Rules, allows) {
+			names = append(names, role.Name)
+		}
+	}
+	return names
 }

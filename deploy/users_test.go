@@ -54,6 +54,7 @@ func TestUsers(t *testing.T) {
 	t.Run("names", func(t *testing.T) { u.on(t).names() })
 	t.Run("requests", func(t *testing.T) { u.on(t).requests() })
 	t.Run("holds", func(t *testing.T) { u.on(t).holds() })
+	t.Run("developers", func(t *testing.T) { u.on(t).developers() })
 	t.Run("hubs", func(t *testing.T) { u.on(t).hubs() })
 	t.Run("only suspends", func(t *testing.T) { u.on(t).onlySuspends() })
 	t.Run("overrides", func(t *testing.T) { u.on(t).overrides() })

@@ -39,7 +39,7 @@ func execute(ctx context.Context, args []string, env cli.Env) int {
 		code = cli.ExitUsage
 	}
 	if cli.HasMessage(err) {
-		fmt.Fprintf(env.Err, "refloat: %v\n", err)
+		fmt.Fprintf(env.Err, "refloat: %s\n", cli.WithRole(err, cmd.Name()))
 		if code == cli.ExitUsage && !began {
 			fmt.Fprintf(env.Err, "See '%s --help'.\n", cmd.CommandPath())
 		}

@@ -29,7 +29,7 @@ func TestWakeEndsAtNight(t *testing.T) {
 	w.at("21:01", s)
 	w.nextTeardown(s, "23:00")
 	w.emitted()
-	w.at("22:45", s)
+	w.at("22:55", s)
 	w.tells("will be deleted at 23:00")
 	w.runs(1)
 	if again := w.again["dev"]; !again.Equal(w.time("23:00")) {

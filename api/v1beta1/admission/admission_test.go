@@ -67,8 +67,11 @@ func compiled(t *testing.T, name string) validating.Validator {
 		compile(nil, with), compile(messages, plugincel.OptionalVariableDeclarations{}), policy.Spec.FailurePolicy, nil)
 }
 
-// rights grants everything to the controller and the administrator, and nothing to other users.
+// rights makes all users operators, and grants more to the controller and the administrator. TestUsers in deploy has developers.
 func rights(_ context.Context, a authorizer.Attributes) (authorizer.Decision, string, error) {
+	if a.GetVerb() == "update" && a.GetSubresource() == "" {
+		return authorizer.DecisionAllow, "", nil
+	}
 	if a.GetUser().GetName() == "scheduler" && a.GetSubresource() == "status" || a.GetUser().GetName() == "adam" && a.GetVerb() == "override" {
 		return authorizer.DecisionAllow, "", nil
 	}

@@ -1,5 +1,7 @@
 # The users in a run and in an approval must be the users that the API server authenticated.
 # Otherwise, users could approve their own runs under another name.
+# Users who cannot update runs are developers. They can only wake the plans for which they have the verb
+# wake, and put them to sleep.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -9,6 +11,26 @@ spec:
   matchConstraints:
     resourceRules:
       - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE], resources: [recoveryruns]}
+  variables:
+    - name: operator
+      expression: "authorizer.group('refloat.dev').resource('recoveryruns').namespace(request.namespace).check('update').allowed()"
+    # Only listed fields are allowed, so that developers do not get a new one by default. Labels, annotations, owners
+    # and finalizers change what Refloat and Kubernetes do with a run.
+    - name: plain
+      expression: >-
+        !has(object.metadata.labels) && !has(object.metadata.annotations) && !has(object.metadata.ownerReferences) && !has(object.metadata.finalizers) &&
+        object.spec.?requestedBy.orValue('') == request.userInfo.username &&
+        dyn(object.spec).all(field, field in ['planRef', 'operation', 'reason', 'requestedBy', 'expect', 'point']) &&
+        dyn(object.spec).?point.orValue({}).size() == 0 && !object.spec.?expect.?state.hasValue()
+    # The random end keeps developers from taking the name of a run that a schedule will create.
+    - name: verb
+      expression: "['wake', 'sleep'].filter(verb, object.metadata.name.size() == object.spec.planRef.name.size() + verb.size() + 7 && object.metadata.name.startsWith(object.spec.planRef.name + '-' + verb + '-'))"
+    # Without a UID, a rebuild deletes nothing.
+    - name: wakes
+      expression: "variables.verb == ['wake'] && object.spec.operation == 'Rebuild' && !object.spec.?expect.?clusterUID.hasValue()"
+    # The controller refuses a teardown of this name unless a schedule deletes the cluster anyway.
+    - name: sleeps
+      expression: "variables.verb == ['sleep'] && object.spec.operation == 'Teardown'"
   validations:
     # The repetition of a run keeps its user, who cannot approve it either.
     - expression: "object.spec.?requestedBy.orValue('') in ['', request.userInfo.username] || has(object.spec.skipped)"
@@ -16,6 +38,12 @@ spec:
     # A run of a schedule counts as requested by the user who last changed the schedule.
     - expression: "!has(object.spec.schedule) && !has(object.spec.proposal) && !has(object.spec.skipped) || authorizer.group('refloat.dev').resource('recoveryschedules').subresource('status').namespace(request.namespace).check('update').allowed()"
       message: only the controller can set spec.schedule, spec.proposal and spec.skipped
+    - expression: "variables.operator || variables.plain && (variables.wakes || variables.sleeps)"
+      messageExpression: "request.userInfo.username + ' can only start the runs of refloat wake and refloat sleep. For others, ask for a RoleBinding to the role refloat-operator in namespace ' + request.namespace"
+      reason: Forbidden
+    - expression: "variables.operator || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('wake').allowed()"
+      messageExpression: "request.userInfo.username + ' is not a refloat-developer for plan ' + object.spec.planRef.name + '. Ask for a RoleBinding to a Role with the verb wake on this plan in namespace ' + request.namespace"
+      reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -124,7 +152,7 @@ spec:
     - expression: "!has(object.spec.schedule) && !has(object.spec.proposal)"
       message: only a user can set spec.overrides
     - expression: "authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('override').allowed()"
-      messageExpression: "request.userInfo.username + ' cannot set spec.overrides: this needs the verb override on recoveryplans in namespace ' + request.namespace"
+      messageExpression: "request.userInfo.username + ' cannot set spec.overrides: this needs the verb override on recoveryplans in namespace ' + request.namespace + '. Ask for a RoleBinding to the role refloat-administrator'"
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -157,13 +185,28 @@ spec:
   variables:
     - name: overrides
       expression: "has(namespaceObject.metadata.deletionTimestamp) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).check('override').allowed()"
+    - name: developer
+      expression: "oldObject == null && !authorizer.group('refloat.dev').resource('holds').namespace(request.namespace).check('update').allowed()"
+    # A developer's hold ends within a week, stops no automatic runs and names no cluster, which could be another plan's.
+    - name: snooze
+      expression: >-
+        has(object.spec.planRef) && object.metadata.?generateName.orValue('') in [object.spec.planRef.name + '-snooze-', object.spec.planRef.name + '-wake-'] &&
+        !has(object.metadata.labels) && !has(object.metadata.ownerReferences) && !has(object.metadata.finalizers) &&
+        dyn(object.spec).all(field, field in ['planRef', 'reason', 'runs', 'until']) && object.spec.?runs.orValue('All') == 'All' &&
+        has(object.spec.until) && timestamp(object.spec.until) - timestamp(object.metadata.creationTimestamp) <= duration('168h')
   validations:
+    - expression: "!variables.developer || variables.snooze"
+      messageExpression: "request.userInfo.username + ' can only create the holds of refloat snooze and refloat wake, for up to 7 days. For others, ask for a RoleBinding to the role refloat-operator in namespace ' + request.namespace"
+      reason: Forbidden
+    - expression: "!variables.developer || !has(object.spec.planRef) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('wake').allowed()"
+      messageExpression: "request.userInfo.username + ' is not a refloat-developer for plan ' + object.spec.planRef.name + '. Ask for a RoleBinding to a Role with the verb wake on this plan in namespace ' + request.namespace"
+      reason: Forbidden
     - expression: "[object, oldObject].all(o, o == null || has(o.spec.planRef)) || variables.overrides"
-      messageExpression: "request.userInfo.username + ' cannot create, change or delete a hold without spec.planRef: this needs the verb override on recoveryplans in namespace ' + request.namespace"
+      messageExpression: "request.userInfo.username + ' cannot create, change or delete a hold without spec.planRef: this needs the verb override on recoveryplans in namespace ' + request.namespace + '. Ask for a RoleBinding to the role refloat-administrator'"
       reason: Forbidden
     # Otherwise, a user who may not override a hold could remove it.
     - expression: "oldObject == null || oldObject.metadata.?annotations[?'refloat.dev/changed-by'].orValue('') == request.userInfo.username || variables.overrides"
-      messageExpression: "request.userInfo.username + ' cannot change or delete the hold of another user: this needs the verb override on recoveryplans in namespace ' + request.namespace"
+      messageExpression: "request.userInfo.username + ' cannot change or delete the hold of another user: this needs the verb override on recoveryplans in namespace ' + request.namespace + '. Ask for a RoleBinding to the role refloat-administrator'"
       reason: Forbidden
     - expression: "object == null || object.metadata.?annotations[?'refloat.dev/changed-by'].orValue('') == request.userInfo.username || variables.overrides"
       messageExpression: "'the annotation refloat.dev/changed-by must be the user who creates the hold: ' + request.userInfo.username"
@@ -274,20 +317,20 @@ spec:
       messageExpression: "'spec.user must be the user who creates the request, ' + request.userInfo.username"
     - expression: "!has(object.spec.groups) || object.spec.groups.all(g, g in request.userInfo.groups)"
       message: spec.groups can only have groups of the user who creates the request
-    - expression: "!(object.spec.type in ['Register', 'Snapshot']) || authorizer.group('refloat.dev').resource('recoveryruns').namespace(request.namespace).check('create').allowed()"
-      message: this needs the role refloat-operator, or another one that may create runs
+    - expression: "!(object.spec.type in ['Register', 'Snapshot']) || authorizer.group('refloat.dev').resource('recoveryruns').namespace(request.namespace).check('update').allowed()"
+      message: this needs the role refloat-operator, or another one that may update runs. Ask for a RoleBinding in this namespace
       reason: Forbidden
     - expression: "object.spec.type != 'SnapshotWithSecrets' || authorizer.group('').resource('secrets').namespace(request.namespace).check('get').allowed()"
       message: this needs the right to read the Secrets of the namespace
       reason: Forbidden
     - expression: "!(object.spec.type in ['Release', 'PreviewPromotion']) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('override').allowed()"
-      message: this needs the role refloat-administrator, or another one with the verb override on the plan
+      message: this needs the role refloat-administrator, or another one with the verb override on the plan. Ask for a RoleBinding in this namespace
       reason: Forbidden
     - expression: "!(object.spec.type in ['MarkCompromised', 'Release']) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('patch').allowed()"
-      message: this needs the role refloat-administrator, or another one that may patch the plan
+      message: this needs the role refloat-administrator, or another one that may patch the plan. Ask for a RoleBinding in this namespace
       reason: Forbidden
     - expression: "object.spec.type != 'Restore' || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).check('create').allowed()"
-      message: this needs the role refloat-administrator, or another one that may create plans
+      message: this needs the role refloat-administrator, or another one that may create plans. Ask for a RoleBinding in this namespace
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

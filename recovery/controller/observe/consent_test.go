@@ -54,3 +54,25 @@ func TestStaleScheduleDecidesNothing(t *testing.T) {
 		}
 	}
 }
+
+// TestSleepNeedsASchedule checks what keeps a developer with kubectl from deleting a cluster that is always up.
+func TestSleepNeedsASchedule(t *testing.T) {
+	scheme := runtime.NewScheme()
+	if err := v1beta1.AddToScheme(scheme); err != nil {
+		t.Fatal(err)
+	}
+	night := &v1beta1.RecoverySchedule{Name: "nightly"}
+	night.Spec.PlanRef, night.Spec.Teardown = &v1beta1.PlanReference{Name: "dev"}, &v1beta1.TeardownTimes{Cron: "20:00"}
+	r := &Observer{Access: &access.Access{Reader: fake.NewClientBuilder().WithScheme(scheme).WithObjects(night).Build()}}
+	for _, test := range []struct {
+		plan, verb string
+		refused    bool
+	}{{"dev", "sleep", false}, {"prod", "sleep", true}, {"prod", "teardown", false}} {
+		run := &v1beta1.RecoveryRun{Name: test.plan + "-" + test.verb + "-x7k2p"}
+		run.Spec.PlanRef.Name, run.Spec.Operation = test.plan, v1beta1.OperationTeardown
+		o := &recovery.Observation{Run: run, Plan: &v1beta1.RecoveryPlan{Name: test.plan}}
+		if err := r.schedule(t.Context(), o); err != nil || (o.Unwanted != "") != test.refused {
+			t.Errorf("%s: %q, %v", run.Name, o.Unwanted, err)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/teardown"
 	"github.com/refloat-dev/refloat/recovery/teardown/drain"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 // untilRestore is the time that a rebuild gets to reach its restore.
@@ -117,17 +119,34 @@ func (d *Destroyer) stopGitOps(ctx context.Context, o recovery.Observation, tell
 
 // BackupNeededAt returns when the next cluster will restore the last backup, as far as a schedule tells.
 func (d *Destroyer) BackupNeededAt(ctx context.Context, run *v1beta1.RecoveryRun) (time.Time, error) {
-	at, schedule := d.Clock.Now(), &v1beta1.RecoverySchedule{}
-	if run.IsTeardown() && run.Spec.Schedule != nil {
-		key := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Schedule.Name}
-		if err := d.Reader.Get(ctx, key, schedule); client.IgnoreNotFound(err) != nil {
-			return at, fmt.Errorf("read schedule %s: %w", run.Spec.Schedule.Name, err)
+	all, err := d.schedulesAfter(ctx, run)
+	at := d.Clock.Now()
+	for _, schedule := range all {
+		if next := ptr.Deref(schedule.Status.NextRebuild, metav1.Time{}); next.After(at) {
+			at = next.Time
 		}
 	}
-	if next := ptr.Deref(schedule.Status.NextRebuild, metav1.Time{}); next.After(at) {
-		at = next.Time
+	return at.Add(untilRestore), err
+}
+
+// schedulesAfter returns the schedules that bring the cluster back after a scheduled teardown or a sleep.
+func (d *Destroyer) schedulesAfter(ctx context.Context, run *v1beta1.RecoveryRun) ([]v1beta1.RecoverySchedule, error) {
+	by := run.Spec.Schedule
+	if !run.IsTeardown() || by == nil && !schedules.IsSleep(run) {
+		return nil, nil
 	}
-	return at.Add(untilRestore), nil
+	list := &v1beta1.RecoveryScheduleList{}
+	if err := d.Reader.List(ctx, list, client.InNamespace(run.Namespace)); err != nil {
+		return nil, fmt.Errorf("list the schedules: %w", err)
+	}
+	if by != nil {
+		return slices.DeleteFunc(list.Items, func(s v1beta1.RecoverySchedule) bool { return s.Name != by.Name }), nil
+	}
+	plan := &v1beta1.RecoveryPlan{}
+	if err := d.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}, plan); err != nil {
+		return nil, fmt.Errorf("read the plan: %w", err)
+	}
+	return slices.DeleteFunc(list.Items, func(s v1beta1.RecoverySchedule) bool { return !schedules.TearsDown(&s, plan) }), nil
 }
 
 func (d *Destroyer) recordBackup(ctx context.Context, o recovery.Observation) error {
