@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/repo"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/run"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/sandbox"
+	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -39,7 +40,7 @@ func execute(ctx context.Context, args []string, env cli.Env) int {
 		code = cli.ExitUsage
 	}
 	if cli.HasMessage(err) {
-		fmt.Fprintf(env.Err, "refloat: %s\n", cli.WithRole(err, cmd.Name()))
+		fmt.Fprintf(env.Err, "refloat: %s\n", request.WithRole(err, cmd.Name()))
 		if code == cli.ExitUsage && !began {
 			fmt.Fprintf(env.Err, "See '%s --help'.\n", cmd.CommandPath())
 		}

@@ -2,8 +2,10 @@ package status
 
 import (
 	"slices"
+	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 // Details are the facts about one cluster that a list has no room for.
@@ -21,6 +23,16 @@ type Details struct {
 	Points   []v1beta1.RecoveryPoint
 	// Sleeps is true if a schedule deletes the cluster.
 	Sleeps bool
+}
+
+// MaxSnooze returns how long the strictest schedule lets users delay a teardown, but no more than most.
+func (c *Cluster) MaxSnooze(most time.Duration) time.Duration {
+	for _, s := range c.schedules {
+		if s.object.Spec.Teardown != nil {
+			most = min(most, schedules.MaxSnooze(&s.object.Spec))
+		}
+	}
+	return most
 }
 
 // Details returns more facts about the cluster. The caller must not change them.

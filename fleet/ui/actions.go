@@ -5,6 +5,8 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 )
@@ -15,13 +17,37 @@ func runPath(run *v1beta1.RecoveryRun) string { return "/runs/" + run.Namespace 
 
 func (v *visit) reason() string { return strings.TrimSpace(v.r.PostFormValue("reason")) }
 
-func snooze(v *visit) error {
+// protected returns the plan and the end of a hold or snooze.
+func (v *visit) protected() (*v1beta1.RecoveryPlan, time.Time, error) {
 	until, err := time.Parse(time.RFC3339, v.r.PostFormValue("until"))
 	if err != nil || !until.After(v.now) || v.reason() == "" {
-		return request.RefusedError("a snooze needs a reason and an end in the future")
+		return nil, until, request.RefusedError("a hold or snooze needs a reason and an end in the future")
 	}
 	plan := &v1beta1.RecoveryPlan{}
-	if err := v.get(plan); err != nil {
+	return plan, until, v.get(plan)
+}
+
+func hold(v *visit) error {
+	plan, until, err := v.protected()
+	if err != nil {
+		return err
+	}
+	h := &v1beta1.Hold{Namespace: plan.Namespace, GenerateName: plan.Name + "-"}
+	h.Spec = v1beta1.HoldSpec{
+		PlanRef: &v1beta1.PlanReference{Name: plan.Name},
+		Cluster: plan.Spec.Cluster.Name,
+		Until:   &metav1.Time{Time: until},
+		Reason:  v.reason(),
+	}
+	if err := request.Hold(v.ctx, v.viewer.client, h); err != nil {
+		return err
+	}
+	return v.redirect(planPath(plan.Namespace, plan.Name), "you created hold "+h.Name)
+}
+
+func snooze(v *visit) error {
+	plan, until, err := v.protected()
+	if err != nil {
 		return err
 	}
 	done, err := request.Snooze(v.ctx, v.viewer.client, v.now, until, v.reason(), plan)
@@ -53,8 +79,13 @@ func drill(v *visit) error {
 	if err := v.get(plan); err != nil {
 		return err
 	}
-	spec := v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationDrill, Reason: v.reason()}
-	run, err := request.Run(v.ctx, v.viewer.client, plan, "drill", spec)
+	return v.start(plan, "drill", v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationDrill})
+}
+
+// start creates a run with the reason of the form, and shows it.
+func (v *visit) start(plan *v1beta1.RecoveryPlan, verb string, spec v1beta1.RecoveryRunSpec) error {
+	spec.Reason = v.reason()
+	run, err := request.Run(v.ctx, v.viewer.client, plan, verb, spec)
 	if err != nil {
 		return err
 	}

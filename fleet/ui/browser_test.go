@@ -27,6 +27,9 @@ func TestBrowser(t *testing.T) {
 	}
 	const namespace, user = "fleet", "ana@example.com"
 	c := seed(t, team(t, namespace))
+	grant(t, seed(t, broken(t, "retail")), "retail", user, "refloat-operator")
+	developer := httptest.NewServer(ui.Local(t.Context(), options(grant(t, c, namespace, "dana", "refloat-developer"), namespace), key))
+	defer developer.Close()
 	local := httptest.NewServer(ui.Local(t.Context(), options(grant(t, c, namespace, user, "refloat-operator", "refloat-approver"), namespace), key))
 	defer local.Close()
 	approver := httptest.NewServer(ui.Local(t.Context(), options(grant(t, c, namespace, "lin", "refloat-approver"), namespace), key))
@@ -52,6 +55,7 @@ func TestBrowser(t *testing.T) {
 	script.Stdout, script.Stderr = t.Output(), t.Output()
 	script.Env = append(os.Environ(), "SCREENSHOTS="+*screenshots, "LOCAL_URL="+ui.LocalURL(local.Listener.Addr(), key),
 		"APPROVER_URL="+ui.LocalURL(approver.Listener.Addr(), key), "SHARED_URL="+shared.URL, "CONTROLLER_URL="+controller.URL, "VIEWER_TOKEN="+tokenWith(t, c, namespace, "viewer", "refloat-viewer"))
+	script.Env = append(script.Env, "DEVELOPER_URL="+ui.LocalURL(developer.Listener.Addr(), key))
 	must(t, script.Run())
 	assertActions(t, c, namespace, user, "lin")
 }

@@ -43,7 +43,7 @@ func calendarView(v *visit) error {
 		return err
 	}
 	return v.show(http.StatusOK, "calendar", page{
-		Title: "Calendar", Tab: "calendar", Refresh: 6 * refreshEvery, Warnings: some(o.Warnings), Body: week{s, days},
+		Title: "Calendar", Tab: "calendar", Refresh: 6 * refreshEvery, Overview: o, Body: week{s, days},
 	})
 }
 

@@ -3,6 +3,7 @@ package ui
 import (
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -35,24 +36,36 @@ func (r row) ID() string { return r.Namespace + "_" + r.Plan }
 // Blocked returns the number of findings that block a rebuild.
 func (r row) Blocked() int { return verdict.Count(r.Blockers, v1beta1.SeverityBlocker) }
 
-// CanSnooze reports whether a schedule is going to delete the cluster.
+// CanSnooze reports whether a schedule is going to delete the cluster, and lets users delay that.
 func (r row) CanSnooze() bool {
+	if r.MaxSnooze(time.Hour) == 0 {
+		return false
+	}
 	teardown := r.Next != nil && r.Next.Operation == v1beta1.DirectionTeardown
 	return teardown || r.Run != nil && r.Run.Operation == v1beta1.OperationTeardown && r.Run.Phase == ""
 }
 
-// SnoozeEnds returns the times that a snooze offers. They count from the teardown, because an earlier
-// end has no effect.
-func (r row) SnoozeEnds() []time.Time {
+// SnoozeEnd returns the end of a snooze of some hours, or of the longest one that the schedule allows. It counts from
+// the teardown, because an earlier end has no effect.
+func (r row) SnoozeEnd(hours int) time.Time {
 	from := r.Now
 	if r.Next != nil {
 		from = r.Next.At
 	}
-	var ends []time.Time
+	return from.Add(r.MaxSnooze(time.Duration(hours) * time.Hour))
+}
+
+// SnoozeEnds returns the times that a snooze offers.
+func (r row) SnoozeEnds() (ends []time.Time) {
 	for _, hours := range []int{1, 2, 3, 4, 8} {
-		ends = append(ends, from.Add(time.Duration(hours)*time.Hour))
+		ends = append(ends, r.SnoozeEnd(hours))
 	}
-	return ends
+	return slices.CompactFunc(ends, time.Time.Equal)
+}
+
+// HoldEnds returns the times that a hold offers.
+func (r row) HoldEnds() []time.Time {
+	return []time.Time{r.Now.Add(2 * time.Hour), r.Now.Add(8 * time.Hour), r.Now.AddDate(0, 0, 1), r.Now.AddDate(0, 0, 3)}
 }
 
 // CanWake reports whether the cluster may be down, and no run is about to start it.
@@ -123,6 +136,8 @@ type clusterList struct {
 	selection
 	Tiles []tile
 	Rows  []row
+	// Savings are those of all clusters that match the search; nil if there are none yet.
+	Savings *status.Savings
 	// First and Last are the positions of Rows among Total, from 1.
 	First, Last, Total int
 	Previous, Next     string
@@ -136,6 +151,7 @@ func clustersView(v *visit) error {
 		return err
 	}
 	list, shown := clusterList{selection: s, Empty: len(o.Clusters) == 0}, found
+	list.Savings = status.SavingsOf(found...)
 	for _, f := range filters {
 		var matching []*status.Cluster
 		for _, c := range found {
@@ -160,7 +176,7 @@ func clustersView(v *visit) error {
 		Title:    "Clusters",
 		Tab:      "clusters",
 		Refresh:  refreshEvery,
-		Warnings: some(o.Warnings),
+		Overview: o,
 		Body:     list,
 	})
 }
@@ -178,11 +194,4 @@ func (l *clusterList) paginate(all []*status.Cluster, number int, now time.Time)
 	if number < pages {
 		l.Next = l.link(l.Show, number+1)
 	}
-}
-
-func some(warnings []string) []string {
-	if more := len(warnings) - maxWarnings; more > 0 {
-		return append(warnings[:maxWarnings:maxWarnings], text.Count(more, "more warning")+": see refloat status")
-	}
-	return warnings
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/e2e/support/reporttest"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -69,6 +70,7 @@ func (f *fleet) plan(name, tier string, up bool, took, ago time.Duration) *v1bet
 		cluster.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{
 			APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "AWSCluster", Name: name,
 		}
+		cluster.UID = "1" // an API server chooses another one
 		cluster.Status.ControlPlane = &clusterv1.ClusterControlPlaneStatus{Versions: []clusterv1.StatusVersion{{Version: "v1.36.3"}}}
 		cluster.Status.Conditions = condition(clusterv1.ClusterAvailableCondition, metav1.ConditionTrue)
 	}
@@ -179,12 +181,49 @@ func (f *fleet) propose(p *v1beta1.RecoveryPlan, standby string) {
 	policy.Status.Conditions[0].Message = "a run of this policy would fail now: plan " + standby + " cannot be rebuilt"
 	r := f.run(p.Name+"-outage", p.Name, v1beta1.OperationRebuild, 2*time.Minute)
 	asked := *recovery.Micro(enter(r, v1beta1.PhaseApproval, 5*time.Second, ""))
+	since := *recovery.Micro(now.Add(-3 * time.Minute))
+	policy.Status.Outages = []v1beta1.Outage{{ClusterUID: "1", Since: since, ConfirmedAt: asked, Run: r.Name}}
 	r.Spec.Proposal = &v1beta1.Proposal{
 		Name: policy.Name, UID: "1", OutageSince: asked, NeedsApproval: true,
 		Evidence: []string{"Signal api-server was Failing: connection refused"},
 	}
 	r.Status.Previous, r.Status.Approval = &v1beta1.Incarnation{Name: p.Name}, &v1beta1.ApprovalRecord{Digest: "sha256:2"}
 	r.Status.Consequences = consent.Statement{Volumes: &v1beta1.Volumes{Empty: []string{"orders/db"}}}.ForRun(r).Lines()
+}
+
+// store gives a finished run its report.
+func (f *fleet) store(t testing.TB, r *v1beta1.RecoveryRun, content *report.Report) {
+	stored, err := report.Build(r, content).Compress()
+	must(t, err)
+	r.Status.ReportBytes = 1000
+	add(f, recovery.ReportName(r), &corev1.ConfigMap{BinaryData: map[string][]byte{report.ConfigMapKey: stored}})
+}
+
+// broken returns a fleet whose plan shop has a recovery point, and a cluster that the run shop-morning could not bring up.
+func broken(t testing.TB, namespace string) *fleet {
+	f := &fleet{namespace: namespace}
+	p := f.plan("shop", "dev", true, 0, 0)
+	p.Status.Points = []v1beta1.RecoveryPoint{{Name: "20261130T080000Z-0123abcd", Commit: "c0ffee0", Rank: v1beta1.RankRebuilt}}
+	r := toWaves(f.run("shop-morning", "shop", v1beta1.OperationRebuild, time.Hour))
+	r.Status.Target, r.Status.Phases[0].Message = &v1beta1.Incarnation{Name: "shop", UID: "1"}, "7 objects in 4 waves at commit a405b39113a4"
+	finish(r, 0)
+	p.Status.LastRuns = []v1beta1.LastRun{{
+		Name: r.Name, Operation: r.Spec.Operation, Result: v1beta1.ResultFailed, FinishedAt: metav1.NewTime(r.Status.FinishedAt.Time),
+	}}
+	add(f, "shop", &v1beta1.ClusterRecord{}).Spec.FailedCommit = &v1beta1.FailedCommit{
+		Run: r.Name, Commit: r.Status.Pinned.Commit, ClusterUID: "1", FinishedAt: metav1.NewTime(r.Status.FinishedAt.Time),
+	}
+	object := func(wave int, id, status string) report.Object {
+		return report.Object{Wave: wave, ID: id, Status: status}
+	}
+	cart := object(3, "apps/Deployment shop/cart", "Progressing")
+	cart.Failed, cart.Message, cart.Origin = true, "0 of 2 replicas are available: container cart exits with code 1", "apps/shop/cart.yaml:1"
+	f.store(t, r, &report.Report{Waves: report.WavesOf([]report.Object{
+		object(1, "Namespace shop", "Healthy"), object(2, "ConfigMap shop/settings", "Healthy"), object(2, "Service shop/cart", "Healthy"),
+		object(3, "apps/StatefulSet shop/db", "Healthy"), object(3, "apps/Deployment shop/search", "Healthy"), cart,
+		object(4, "networking.k8s.io/Ingress shop/web", "Missing"),
+	})})
+	return f
 }
 
 // team returns a small fleet with a cluster in each state.
@@ -216,23 +255,21 @@ func team(t testing.TB, namespace string) *fleet {
 	waiting.Status.Pinned.Plan.Teardown.Policy, waiting.Status.Pinned.PlanAuthors = v1beta1.TeardownNeedsApproval, []string{"ben@example.com"}
 	waiting.Status.Previous, waiting.Spec.Reason = &v1beta1.Incarnation{Name: "staging"}, "move to the new network"
 	asked := *recovery.Micro(enter(waiting, v1beta1.PhaseApproval, 5*s, "412 objects in 6 waves at commit a405b39113a4"))
+	waiting.Status.Target = &v1beta1.Incarnation{Name: "staging"}
 	waiting.Status.Approval = &v1beta1.ApprovalRecord{Digest: "sha256:1"}
 	waiting.Status.Consequences = consent.Statement{Volumes: &v1beta1.Volumes{Empty: []string{"orders/db"}}}.ForRun(waiting).Lines()
 	waiting.Status.Waiting = &v1beta1.Waiting{For: "an approval", Since: asked}
 	for week, took := range []int{771, 655, 640, 688, 0, 701, 742, 975, 810, 795} {
 		r := f.run(fmt.Sprintf("prod-us-drill-%d", 10-week), "prod-us", v1beta1.OperationDrill, time.Duration(2+7*week)*oneDay+9*time.Hour+20*time.Minute)
 		if finish(toWaves(r), time.Duration(took)*s); week == 0 {
-			stored, err := report.Build(r, nil).Compress()
-			must(t, err)
-			r.Status.ReportBytes = 1000
-			add(f, recovery.ReportName(r), &corev1.ConfigMap{BinaryData: map[string][]byte{report.ConfigMapKey: stored}})
+			f.store(t, r, nil)
 		}
 	}
 	return f
 }
 
 // thousand returns 1,000 clusters on 20 schedules. Every tenth is blocked, held, and has a run.
-func thousand(namespace string) *fleet {
+func thousand(t testing.TB, namespace string) *fleet {
 	f, long := &fleet{namespace: namespace}, strings.Repeat("<word> ", 140)
 	for i := range 20 {
 		s := f.schedule(fmt.Sprint("team-", i), fmt.Sprint(i), fmt.Sprintf("%d 20 * * 1-5", i), fmt.Sprintf("%d 8 * * 1-5", i))
@@ -252,6 +289,12 @@ func thousand(namespace string) *fleet {
 	for i := range 20 {
 		finish(toWaves(f.run(fmt.Sprint("drill-", i), clusterName(0), v1beta1.OperationDrill, time.Duration(i+1)*oneDay)), 10*time.Minute)
 	}
+	large := toWaves(f.run("large", clusterName(0), v1beta1.OperationRebuild, time.Hour))
+	finish(large, 0)
+	content := reporttest.Report(10_000)
+	last := &content.Waves[len(content.Waves)-1].Objects[7]
+	last.Failed, last.Status, last.Message = true, "Failed", long
+	f.store(t, large, content)
 	return f
 }
 

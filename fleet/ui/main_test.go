@@ -11,6 +11,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"os"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -24,6 +25,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/kubernetes"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -114,6 +116,12 @@ func seed(t testing.TB, f *fleet) client.Client {
 	var all errgroup.Group
 	all.SetLimit(8)
 	for _, o := range f.objects {
+		if r, ok := o.(*v1beta1.RecoveryRun); ok && r.Status.Failure != nil && r.Status.Target != nil { // for a retry
+			must(t, all.Wait())
+			plan := &v1beta1.RecoveryPlan{}
+			must(t, c.Get(t.Context(), client.ObjectKey{Namespace: r.Namespace, Name: r.Spec.PlanRef.Name}, plan))
+			r.Status.Pinned.PlanUID = plan.UID
+		}
 		all.Go(func() error {
 			created := o.DeepCopyObject().(client.Object)
 			if err := c.Create(t.Context(), created); err != nil {
@@ -122,6 +130,7 @@ func seed(t testing.TB, f *fleet) client.Client {
 			switch o.(type) {
 			case *v1beta1.RecoveryPlan, *v1beta1.RecoveryRun, *v1beta1.FailoverPolicy, *clusterv1.Cluster:
 				o.SetResourceVersion(created.GetResourceVersion())
+				o.SetUID(created.GetUID())
 				return c.Status().Update(t.Context(), o)
 			}
 			return nil
@@ -144,7 +153,29 @@ func seed(t testing.TB, f *fleet) client.Client {
 			must(t, c.Status().Update(t.Context(), record))
 		}
 	}
+	for _, o := range f.objects {
+		link(t, c, o)
+	}
 	return c
+}
+
+// link gives an outage and a failed commit the UID that the API server has chosen.
+func link(t testing.TB, c client.Client, o client.Object) {
+	uid := func(name string, of client.Object) types.UID {
+		must(t, c.Get(t.Context(), client.ObjectKey{Namespace: o.GetNamespace(), Name: name}, of))
+		return of.GetUID()
+	}
+	switch o := o.(type) {
+	case *v1beta1.FailoverPolicy:
+		o.Status.LastOutage().ClusterUID = uid(o.Name, &clusterv1.Cluster{})
+		must(t, c.Status().Update(t.Context(), o))
+	case *v1beta1.ClusterRecord:
+		if o.Spec.FailedCommit != nil {
+			uid(o.Name, o)
+			o.Spec.FailedCommit.ClusterUID = uid(o.Name, &clusterv1.Cluster{})
+			must(t, c.Update(t.Context(), o))
+		}
+	}
 }
 
 // grant gives a user roles in a namespace, and waits until they apply.
@@ -225,6 +256,14 @@ func send(t testing.TB, page http.Handler, path string, form url.Values, headers
 
 func bearer(secret string, more ...string) []string {
 	return append([]string{"Authorization", "Bearer " + secret}, more...)
+}
+
+var tags = regexp.MustCompile(`(\s|<[^>]*>)+`)
+
+// text returns the answer without its tags.
+func (a answer) text() answer {
+	a.body = tags.ReplaceAllString(a.body, " ")
+	return a
 }
 
 func (a answer) expect(t testing.TB, what string, status int, text string) {

@@ -88,7 +88,7 @@ func planView(v *visit) error {
 		Title:    key.Name,
 		Tab:      "clusters",
 		Refresh:  refreshEvery,
-		Warnings: some(o.Warnings),
+		Overview: o,
 		Body:     details,
 	})
 }

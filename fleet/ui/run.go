@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/html"
@@ -41,6 +42,10 @@ type runDetails struct {
 	Outgoing string
 	// ToConfirm is the name that the approver has to type; empty if the run deletes no cluster.
 	ToConfirm string
+	Remedies  *remedies
+	Tree      []branch
+	// Truncated says what the report of the run leaves out.
+	Truncated string
 }
 
 type phase struct {
@@ -67,15 +72,25 @@ func runView(v *visit) error {
 		Run: run, Path: runPath(run), PlanPath: planPath(run.Namespace, run.Spec.PlanRef.Name), By: requester(run),
 		Answer: why.Explain(run, v.now, ""), RecoveryTime: recovery.RecoveryTime(run), Phases: phasesOf(run, v.now),
 	}
-	// A user who cannot read the plan gets the page without its recovery points.
-	plan := &v1beta1.RecoveryPlan{}
-	planKey := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}
-	if run.Status.Failure != nil && v.viewer.client.Get(v.ctx, planKey, plan) == nil {
-		details.Answer.OfferPoint(run, plan, "")
+	o, err := v.overview(run.Namespace)
+	if err != nil { // the run is worth showing without the other clusters
+		o = &status.Overview{Warnings: []string{"outages are not shown: " + err.Error()}}
 	}
-	p := page{Title: run.Name, Tab: "clusters"}
-	if !run.Finished() {
-		p.Refresh = 1
+	if run.Status.Failure != nil {
+		if err := v.addRemedies(&details, o); err != nil {
+			return err
+		}
+	}
+	p := page{Title: run.Name, Tab: "clusters", Refresh: 1, Overview: o}
+	if waves := recovery.Entered(run, v1beta1.PhaseWaves); waves != nil && waves.FinishedAt != nil {
+		p.Refresh = refreshEvery                 // a report can be large
+		if r, err := v.report(run); err == nil { // its own page shows the error
+			details.Tree, details.Truncated = treeOf(r), r.Truncated
+		}
+	}
+	if run.Finished() {
+		p.Refresh = 6 * refreshEvery // for the outages
+	} else {
 		if a := run.Status.Approval; a != nil && a.ApprovedAt == nil {
 			details.Asked, details.Outgoing = a, recovery.OutgoingSide(run).Cluster
 			details.ToConfirm = request.ToConfirm(run)
@@ -137,17 +152,21 @@ func (p *phase) addWaves(s *v1beta1.RecoveryRunStatus) {
 	}
 }
 
+func (v *visit) report(run *v1beta1.RecoveryRun) (*report.Report, error) {
+	stored := &corev1.ConfigMap{}
+	if err := v.viewer.client.Get(v.ctx, client.ObjectKey{Namespace: run.Namespace, Name: recovery.ReportName(run)}, stored); err != nil {
+		return nil, err
+	}
+	return report.FromConfigMap(stored)
+}
+
 // reportView shows the same page as `refloat report -o html`.
 func reportView(v *visit) error {
 	run := &v1beta1.RecoveryRun{}
 	if err := v.get(run); err != nil {
 		return err
 	}
-	stored := &corev1.ConfigMap{}
-	if err := v.viewer.client.Get(v.ctx, client.ObjectKey{Namespace: run.Namespace, Name: recovery.ReportName(run)}, stored); err != nil {
-		return err
-	}
-	parsed, err := report.FromConfigMap(stored)
+	parsed, err := v.report(run)
 	if err != nil {
 		return err
 	}

@@ -34,6 +34,7 @@ var largeViews = []struct{ name, path, has string }{
 	{"calendar", "/calendar", "more events"},
 	{"plan", "/plans/large/" + clusterName(0), "Median 10m"},
 	{"run", "/runs/large/" + clusterName(2), "187 of 412 objects"},
+	{"objects", "/runs/large/large", "1 failed"},
 }
 
 // inMemory returns the options of a page without an API server. It counts the lists that it answers.
@@ -75,7 +76,7 @@ func TestPreload(t *testing.T) {
 // TestSizeOfViews checks that a view of 1,000 clusters with long names and messages has less than
 // 300 kB, including the files that it loads.
 func TestSizeOfViews(t *testing.T) {
-	page, static := local(t.Context(), inMemory(thousand("large"), new(atomic.Int32))), 0
+	page, static := local(t.Context(), inMemory(thousand(t, "large"), new(atomic.Int32))), 0
 	for _, file := range []string{"page.css", "page.js", "idiomorph.min.js", "icon.svg"} {
 		a := send(t, page, "/static/"+file, nil)
 		a.expect(t, file, http.StatusOK, "")
@@ -94,7 +95,7 @@ func TestSizeOfViews(t *testing.T) {
 // BenchmarkViews prints the median time of each view of 1,000 clusters on a real API server, in the
 // format of `make bench`. A cold view lists the objects, as refloat status --web does at its start.
 func BenchmarkViews(b *testing.B) {
-	seed(b, thousand("large"))
+	seed(b, thousand(b, "large"))
 	o := options(plane.Config, "large")
 	page := local(b.Context(), o)
 	measure := func(path, has string) time.Duration {

@@ -1,5 +1,5 @@
-// Package ui is the web page of Refloat. It renders the overview, and offers snooze, wake, drill,
-// approve and reject through package request.
+// Package ui is the web page of Refloat. It renders the overview, and offers its
+// buttons through package request.
 //
 // Every request to the API server has the credentials of the viewer. The page has no rights of its
 // own: it shows a cached list only after the API server has allowed it for the viewer.
@@ -159,16 +159,19 @@ func (s *site) handler() http.Handler {
 	mux.Handle("POST /signin", s.visited(signInWithToken))
 	mux.Handle("POST /signout", s.visited(signOut))
 	for pattern, view := range map[string]func(*visit) error{
-		"GET /{$}":                              clustersView,
-		"GET /calendar":                         calendarView,
-		"GET /plans/{namespace}/{name}":         planView,
-		"GET /runs/{namespace}/{name}":          runView,
-		"GET /runs/{namespace}/{name}/report":   reportView,
-		"POST /plans/{namespace}/{name}/snooze": snooze,
-		"POST /plans/{namespace}/{name}/wake":   wake,
-		"POST /plans/{namespace}/{name}/drill":  drill,
-		"POST /runs/{namespace}/{name}/approve": approve,
-		"POST /runs/{namespace}/{name}/reject":  reject,
+		"GET /{$}":                               clustersView,
+		"GET /calendar":                          calendarView,
+		"GET /plans/{namespace}/{name}":          planView,
+		"GET /runs/{namespace}/{name}":           runView,
+		"GET /runs/{namespace}/{name}/report":    reportView,
+		"POST /plans/{namespace}/{name}/snooze":  snooze,
+		"POST /plans/{namespace}/{name}/wake":    wake,
+		"POST /plans/{namespace}/{name}/drill":   drill,
+		"POST /plans/{namespace}/{name}/hold":    hold,
+		"POST /plans/{namespace}/{name}/restore": restore,
+		"POST /runs/{namespace}/{name}/retry":    retry,
+		"POST /runs/{namespace}/{name}/approve":  approve,
+		"POST /runs/{namespace}/{name}/reject":   reject,
 	} {
 		mux.Handle(pattern, s.signedIn(view))
 	}

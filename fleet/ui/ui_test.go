@@ -193,7 +193,7 @@ func TestFailedRebuildOffersTheLastPoint(t *testing.T) {
 	f.plan("dev", "dev", false, 0, 0).Status.Points = []v1beta1.RecoveryPoint{{Name: "20261201T080000Z-0123abcd", Commit: "c0ffee0", Rank: v1beta1.RankRebuilt}}
 	finish(toWaves(f.run("morning", "dev", v1beta1.OperationRebuild, time.Hour)), 0)
 	page := local(t.Context(), options(grant(t, seed(t, f), namespace, "ana", "refloat-operator"), namespace))
-	send(t, page, "/runs/offer/morning", nil, bearer(key)...).expect(t, "the failed run", http.StatusOK, "refloat rebuild dev -n offer --last-verified")
+	send(t, page, "/runs/offer/morning", nil, bearer(key)...).text().expect(t, "the failed run", http.StatusOK, "refloat rebuild dev -n offer --last-verified")
 }
 
 func TestStandbyListsTheFailoverToIt(t *testing.T) {
@@ -211,9 +211,8 @@ func TestStandbyListsTheFailoverToIt(t *testing.T) {
 func TestFactsOfAPlan(t *testing.T) {
 	const namespace = "facts"
 	page := local(t.Context(), options(grant(t, seed(t, team(t, namespace)), namespace, "ana", "refloat-viewer"), namespace))
-	tags := regexp.MustCompile(`(\s|<[^>]*>)+`)
 	for path, wants := range map[string][]string{
-		"/": {"prod-eu Active", "prod-us Standby"},
+		"/": {"prod-eu Active", "prod-us Standby", "Saved by the nights since Nov 26 19:20 57.5 hours 69.00 EUR"},
 		"/plans/facts/dev-eu": {
 			"Repository https://git.example.com/fleet.git branch main", "a405b39113a4 at its rebuild, 6h ago", "7be01c55d27b in Git", "Kubernetes v1.36.3",
 			"Provider AWSCluster Starts after qa", "refloat kubeconfig dev-eu -n facts", "Group developers gets the role edit in shop, search",
@@ -223,8 +222,7 @@ func TestFactsOfAPlan(t *testing.T) {
 		"/runs/facts/prod-eu-outage": {"Policy prod-eu starts no other run for this outage"},
 		"/plans/facts/dev-us":        {"Unknown while the cluster is down", "The plan gives no group access", "A night counts when the cluster returns"},
 	} {
-		a := send(t, page, path, nil, bearer(key)...)
-		a.body = tags.ReplaceAllString(a.body, " ")
+		a := send(t, page, path, nil, bearer(key)...).text()
 		for _, want := range wants {
 			a.expect(t, path, http.StatusOK, want)
 		}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"html/template"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -37,8 +38,8 @@ const (
 func (s *site) parseTemplates() (*template.Template, error) {
 	return template.New("").Funcs(template.FuncMap{
 		"when": status.When, "ago": status.Ago, "took": status.Took, "count": text.Count, "line": text.Line,
-		"lostWrites": recovery.LostWrites,
-		"sentence":   sentence, "lower": lower, "join": strings.Join, "root": func() string { return s.root },
+		"lostWrites": recovery.LostWrites, "steps": stepsOf, "words": word.FindAllString,
+		"sentence": sentence, "lower": lower, "join": strings.Join, "root": func() string { return s.root },
 	}).ParseFS(files, "templates/*.tmpl")
 }
 
@@ -60,13 +61,34 @@ type page struct {
 	// Tab is the entry of the navigation that the page belongs to.
 	Tab string
 	// Refresh is in seconds; 0 for a page that does not change.
-	Refresh  int
-	Warnings []string
+	Refresh int
+	// Overview has the outages and the warnings above the view; nil for none.
+	Overview *status.Overview
 	Body     any
 
-	Now           time.Time
-	User, Message string
-	CanSignOut    bool
+	Now                 time.Time
+	Path, User, Message string
+	CanSignOut          bool
+}
+
+// Outages returns the clusters that have one, the longest first.
+func (p page) Outages() (rows []row) {
+	for i := range p.Overview.Clusters {
+		if c := &p.Overview.Clusters[i]; c.Outage != nil {
+			rows = append(rows, row{c, p.Now})
+		}
+	}
+	slices.SortStableFunc(rows, func(a, b row) int { return a.Outage.Since.Compare(b.Outage.Since) })
+	return rows
+}
+
+// Warnings returns the first warnings of the overview.
+func (p page) Warnings() []string {
+	all := p.Overview.Warnings
+	if more := len(all) - maxWarnings; more > 0 {
+		return append(all[:maxWarnings:maxWarnings], text.Count(more, "more warning")+": see refloat status")
+	}
+	return all
 }
 
 // visited returns a handler that calls do, and shows its error.
@@ -105,7 +127,7 @@ func (v *visit) inTurn(do func(*visit) error) error {
 
 // show renders a page completely or not at all.
 func (v *visit) show(status int, name string, p page) error {
-	p.Now = v.now
+	p.Now, p.Path = v.now, v.r.URL.Path
 	if v.viewer != nil {
 		_, signedIn := v.cookie(secretCookie)
 		p.User, p.CanSignOut = v.viewer.name, signedIn && !v.site.local
@@ -147,13 +169,16 @@ type failure struct {
 
 type signInForm struct {
 	Local, Refused bool
-	Next           string
+	// Proxied is true if a proxy has added the token, so that another one in the form would not count.
+	Proxied bool
+	Next    string
 }
 
 func (v *visit) fail(err error) error {
 	path, posted := v.r.URL.Path, v.r.Method == http.MethodPost
 	if errors.Is(err, errSignIn) || apierrors.IsUnauthorized(err) && !v.site.local {
 		form := signInForm{Local: v.site.local, Refused: apierrors.IsUnauthorized(err), Next: path}
+		form.Proxied = v.r.Header.Get("Authorization") != ""
 		if posted {
 			form.Next = v.r.PostFormValue("next")
 		}
@@ -161,10 +186,11 @@ func (v *visit) fail(err error) error {
 		return v.show(http.StatusUnauthorized, "signin", page{Title: "Sign in", Body: form})
 	}
 	status, title := classify(err)
-	f := failure{Message: text.Shorten(err.Error(), maxMessage), Back: "/"}
+	back, button := "", ""
 	if posted {
-		f.Back += strings.TrimPrefix(path[:strings.LastIndex(path, "/")], "/")
+		back, button, _ = strings.CutLast(path, "/")
 	}
+	f := failure{Message: text.Shorten(request.WithRole(err, button), maxMessage), Back: "/" + strings.TrimPrefix(back, "/")}
 	f.AskNamespace = status == http.StatusForbidden && (path == "/" || path == "/calendar")
 	return v.show(status, "error", page{Title: title, Body: f})
 }
@@ -183,6 +209,14 @@ func classify(err error) (int, string) {
 		return http.StatusBadGateway, "Refloat is not installed in this cluster"
 	}
 	return http.StatusBadGateway, "The request to the management cluster failed"
+}
+
+// withoutHidden returns nil if an object is gone or the viewer may not read it.
+func withoutHidden(err error) error {
+	if apierrors.IsForbidden(err) {
+		return nil
+	}
+	return client.IgnoreNotFound(err)
 }
 
 // key returns the object that the path names.

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { chromium } from "playwright-core";
 
-const { CHROMIUM, SCREENSHOTS, LOCAL_URL, APPROVER_URL, SHARED_URL, CONTROLLER_URL, VIEWER_TOKEN } = process.env;
+const { CHROMIUM, SCREENSHOTS, LOCAL_URL, APPROVER_URL, DEVELOPER_URL, SHARED_URL, CONTROLLER_URL, VIEWER_TOKEN } = process.env;
 const require = createRequire(import.meta.url);
 const axe = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 const browser = await chromium.launch({ executablePath: CHROMIUM, args: ["--disable-gpu", "--disable-quic"] });
@@ -66,6 +66,8 @@ test("clusters, calendar and plan, in the time zone of the browser", async (t) =
   assert.deepEqual((await page.context().cookies(CONTROLLER_URL)).map((c) => c.name), ["refloat-zone"], "another port gets the key");
   assert.match(await row(page, "dev-us").innerText(), /Down until today 15:00/);
   assert.match(await row(page, "load-test").innerText(), /until today 23:30[^]*17m14s, too slow[^]*Held: soak test/);
+  assert.match(await page.locator("#outages").innerText(), /Outage of prod-eu\s+Down since today 14:17[^]*Review and approve the run/);
+  assert.match(await page.locator(".saved").innerText(), /57.5 hours\s+69.00 EUR/);
   await check(page, "clusters");
 
   await page.getByRole("link", { name: "Calendar" }).click();
@@ -129,6 +131,53 @@ test("snooze with only the keyboard", async (t) => {
   await page.keyboard.type("late demo\n");
   await page.getByText("Held until today 22:00: late demo").waitFor();
   assert.match(await page.locator("#message").innerText(), /22:00 CET/);
+});
+
+test("a developer snoozes with one tap", async (t) => {
+  const page = await open(t, DEVELOPER_URL, { viewport: { width: 390, height: 760 }, hasTouch: true });
+  await page.getByText("Times are in CET").waitFor();
+  await page.goto(new URL("plans/fleet/qa", DEVELOPER_URL).href);
+  await fits(page);
+  await button(page, "Snooze until today 22:00").tap();
+  await page.getByText("Held until today 22:00: snoozed by dana").waitFor();
+});
+
+test("a failed run shows its objects and what to do, also on a phone and with only the keyboard", async (t) => {
+  const page = await open(t, LOCAL_URL, { permissions: ["clipboard-read", "clipboard-write"] });
+  await page.getByText("Times are in CET").waitFor();
+  await page.goto(new URL("plans/retail/shop", LOCAL_URL).href);
+  await page.clock.install();
+  await page.getByRole("link", { name: "See why the last rebuild did not succeed" }).click();
+  await page.getByText("apps/Deployment shop/cart").waitFor();
+  assert.match(await page.locator("details").first().innerText(), /^Wave 3\s+1 failed[^]*Failed apps\/Deployment shop\/cart/);
+  assert.equal(await page.locator("details[open]").count(), 1);
+  await check(page, "failed", "dark");
+
+  const press = async (target) => {
+    await target.focus();
+    await page.keyboard.press("Enter");
+  };
+  await press(page.locator("#wave_1 summary"));
+  await page.locator("#advice").evaluate((heading) => (heading.textContent = "old"));
+  await page.clock.runFor(30_000);
+  await page.getByRole("heading", { name: "What you can do" }).waitFor();
+  assert.equal(await page.locator("details[open]").count(), 2, "an update closes the tree");
+  await press(button(page.locator(".command", { hasText: "--last-verified" }), "Copy"));
+  await button(page, "Copied").waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), "refloat rebuild shop -n retail --last-verified");
+
+  await page.setViewportSize({ width: 360, height: 700 });
+  await fits(page);
+  const heights = await page.locator(".command span").evaluateAll((words) => words.map((word) => word.offsetHeight));
+  assert.equal(new Set(heights).size, 1, "a line breaks in a word of a command");
+  await press(button(page, "Use a recovery point"));
+  await page.getByText("Cluster shop is deleted. This cannot be undone.").waitFor();
+  await fits(page);
+  await check(page);
+  await page.keyboard.press("Escape");
+  await press(button(page, "Retry"));
+  await page.keyboard.type("fixed the image\n");
+  await page.waitForURL(/shop-retry-/);
 });
 
 test("every view fits on a phone, where a user with only the role of an approver approves and rejects", async (t) => {

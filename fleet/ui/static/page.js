@@ -1,4 +1,4 @@
-// Keeps the view current. Every page and every button also works without this script.
+// Keeps the view current. Every page and every action also works without this script.
 "use strict";
 
 const view = () => document.getElementById("view");
@@ -15,12 +15,14 @@ function busy() {
 async function update() {
   let problem = "";
   try {
-    const response = await fetch(location.href, { signal: AbortSignal.timeout(35000) });
+    // A proxy redirects to its sign-in when the session has ended.
+    const response = await fetch(location.href, { redirect: "manual", signal: AbortSignal.timeout(35000) });
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
     if (!response.ok) {
       problem = page.getElementById("error")?.textContent ?? "Reload it.";
     } else if (!busy()) {
-      Idiomorph.morph(view(), page.getElementById("view"));
+      const beforeAttributeUpdated = (name) => name !== "open"; // the viewer opens and closes the tree
+      Idiomorph.morph(view(), page.getElementById("view"), { callbacks: { beforeAttributeUpdated } });
     }
   } catch {
     problem = "The server does not answer.";
@@ -44,6 +46,19 @@ const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 document.cookie = `refloat-zone=${zone}; path=/; max-age=31536000; samesite=lax`;
 if (updates && document.documentElement.dataset.zone !== zone) update();
 schedule();
+
+document.addEventListener("click", async ({ target }) => {
+  if (!target.matches(".command button")) return;
+  const code = target.previousElementSibling;
+  try {
+    await navigator.clipboard.writeText(code.textContent);
+    target.textContent = "Copied";
+  } catch {
+    getSelection().selectAllChildren(code);
+    target.textContent = "Selected";
+  }
+  setTimeout(() => (target.textContent = "Copy"), 2000);
+});
 
 // A double click must not start two runs.
 let sent = false;

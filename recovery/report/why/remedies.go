@@ -13,9 +13,7 @@ import (
 
 // again returns the last step of most remedies.
 func (by adviser) again(run *v1beta1.RecoveryRun) string {
-	f, target := run.Status.Failure, run.Status.Target
-	created := target.HasCluster()
-	if f != nil && created && run.Spec.Operation == v1beta1.OperationRebuild && retryMayHelp(f) {
+	if retryMayHelp(run) {
 		return fmt.Sprintf("then continue with this cluster: %s; or recreate it: %s",
 			by.refloat("run retry", run.Name), by.refloat("rebuild", run.Spec.PlanRef.Name))
 	}
@@ -29,7 +27,11 @@ func (by adviser) again(run *v1beta1.RecoveryRun) string {
 }
 
 // retryMayHelp reports whether a retry on the same cluster may succeed.
-func retryMayHelp(f *v1beta1.Failure) bool {
+func retryMayHelp(run *v1beta1.RecoveryRun) bool {
+	f := run.Status.Failure
+	if f == nil || !run.Status.Target.HasCluster() || run.Spec.Operation != v1beta1.OperationRebuild {
+		return false
+	}
 	switch f.Phase {
 	case v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets, v1beta1.PhaseWaves, v1beta1.PhaseVerify:
 		return !slices.Contains([]string{

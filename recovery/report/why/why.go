@@ -42,6 +42,9 @@ type Answer struct {
 	Consequences []string `json:"consequences,omitempty"`
 	// Do lists what the user can do.
 	Do []string `json:"do,omitempty"`
+	// Retry and Point are true if a retry or a recovery point may help. The web page has buttons for them.
+	Retry bool `json:"-"`
+	Point bool `json:"-"`
 }
 
 // adviser writes commands. The zero value is for users whose current namespace is the run's
@@ -129,7 +132,7 @@ func (by adviser) failed(run *v1beta1.RecoveryRun, a Answer) Answer {
 	if !run.Finished() {
 		a.Next = "the run stores its report and finishes" + whatIsLeft(run)
 	}
-	a.Do = by.remedies(run)
+	a.Do, a.Retry = by.remedies(run), retryMayHelp(run)
 	return a
 }
 
@@ -254,6 +257,7 @@ func otherwise(run *v1beta1.RecoveryRun, left time.Duration) string {
 // stopped, or names the run that has already used one. namespace is as for Explain.
 func (a *Answer) OfferPoint(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, namespace string) {
 	if next := recovery.RepeatedAs(run); next != "" { // its cluster is being replaced, so no retry helps
+		a.Retry = false
 		a.Do = []string{"see the run that took its place, with a recovery point: " + adviserOf(run, namespace).refloat("why", next)}
 		return
 	}
@@ -265,6 +269,7 @@ func (a *Answer) OfferPoint(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan
 	if hasPoint && (run.Status.Pinned == nil || run.Status.Pinned.Point == "") {
 		rebuild := adviserOf(run, namespace).refloat("rebuild", plan.Name, "--last-verified")
 		a.Do = append(a.Do, "or go back to what the cluster ran last: "+rebuild)
+		a.Point = true
 	}
 }
 

@@ -1,7 +1,8 @@
-package cli
+package request
 
 import (
 	"errors"
+	"fmt"
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -27,7 +28,7 @@ func TestRefusalNamesTheRole(t *testing.T) {
 		{"drill", "ValidatingAdmissionPolicy 'refloat-holds' with binding 'refloat-holds' denied request: ask Otto", "start: ask Otto"},
 		{"drill", "exceeded quota", `start: things "it" is forbidden: exceeded quota`},
 	} {
-		err := Explain(apierrors.NewForbidden(schema.GroupResource{Resource: "things"}, "it", errors.New(test.answer)), "start")
+		err := fmt.Errorf("start: %w", apierrors.NewForbidden(schema.GroupResource{Resource: "things"}, "it", errors.New(test.answer)))
 		if got := WithRole(err, test.command); got != test.want {
 			t.Errorf("%s:\n got %s\nwant %s", test.command, got, test.want)
 		}

@@ -1,4 +1,4 @@
-package cli
+package request
 
 import (
 	"errors"
@@ -18,7 +18,8 @@ var developerCommands = []string{"wake", "sleep", "snooze"}
 // deniedByRBAC matches the user, verb, resource, group and namespace of a request that no role allows.
 var deniedByRBAC = regexp.MustCompile(`User "(.*)" cannot (\w+) resource "(.*)" in API group "(.*?)"(?: in the namespace "(.*)")?`)
 
-// WithRole returns the message of a command's error. If the API server refused the user, it names the role to ask for.
+// WithRole returns the message of the error of a command or button. If the API server refused the user, it names the
+// role to ask for.
 //
 // Foreign text: the API server names the user, the verb and the namespace only in its message.
 func WithRole(err error, command string) string {
