@@ -5,6 +5,7 @@ package notifications
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -54,10 +55,12 @@ type Event struct {
 	// Time is when the event began. For TeardownNear, it is when the teardown starts.
 	Time  time.Time `json:"time"`
 	Title string    `json:"title"`
-	// Message has the details, in one line.
+	// Message has the cause and then the details, in one line.
 	Message string `json:"message"`
 	// Command is what a user can run next.
 	Command string `json:"command,omitempty"`
+	// URL leads to the web page; empty unless the controller knows its address.
+	URL string `json:"url,omitempty"`
 }
 
 // severityOf returns the severity of a new event. The approval of a scheduled run is routine, and a
@@ -79,36 +82,19 @@ func idOf(values ...any) string {
 	return text.Digest(fmt.Sprintln(values...))[:16]
 }
 
-// closing returns the end of an event that is no longer current. The objects that caused it may no longer exist.
-func closing(namespace string, open v1beta1.OpenEvent) Event {
-	e := Event{
-		ID:        open.ID,
-		Type:      open.Type,
-		State:     Closed,
-		Severity:  open.Severity,
-		Namespace: namespace,
-		Plan:      open.Plan,
-		Time:      open.Since.Time,
+// Link returns the address of the view for an event in the web page at an address; empty if that is empty. The view of
+// a plan has its outage and the button that snoozes.
+func (e Event) Link(page string) string {
+	base := strings.TrimSuffix(page, "/")
+	switch {
+	case page == "":
+		return ""
+	case e.Run != "" && e.Type != v1beta1.EventOutage:
+		return base + "/runs/" + e.Namespace + "/" + e.Run
+	case e.Plan != "":
+		return base + "/plans/" + e.Namespace + "/" + e.Plan
 	}
-	plan, since := namespace+"/"+open.Plan, stamp(open.Since.Time)
-	switch open.Type {
-	case v1beta1.EventOutage:
-		e.Title = "Closed: outage of plan " + plan
-		e.Message = fmt.Sprintf("It began at %s. "+
-			"Its policy was deleted or reports a newer one, or its signals no longer fail while the breaker is open.", since)
-	case v1beta1.EventApprovalWaiting:
-		e.Title = "Closed: request for approval of plan " + plan
-		e.Message = fmt.Sprintf("The run that asked at %s was approved or has ended.", since)
-	case v1beta1.EventUnrecoverable:
-		e.Title = "Closed: blockers of plan " + plan
-		e.Message = fmt.Sprintf("They were found at %s. "+
-			"The last check found none or had no result, the plan was deleted, or its failover policy no longer misses it.", since)
-	default:
-		e.Title = "Closed: late rebuild of plan " + plan
-		e.Message = fmt.Sprintf("The rebuild that was due at %s has ended.", since)
-	}
-	e.Command = "refloat get runs -n " + namespace
-	return e.tidy()
+	return base + "/?namespace=" + e.Namespace
 }
 
 func stamp(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 UTC") }

@@ -47,7 +47,7 @@ func Find(n *v1beta1.Notifier, o Objects, now time.Time) (events []Event, again 
 		events = append(events, OfPlan(&o.Plans[i])...)
 	}
 	for i := range o.Policies {
-		events = append(events, ofPolicy(&o.Policies[i], now)...)
+		events = append(events, ofPolicy(&o.Policies[i], o.Runs, now)...)
 	}
 	events = append(events, ofSchedules(o, now)...)
 	for i := range o.Runs {

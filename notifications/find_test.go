@@ -139,7 +139,7 @@ func TestFind(t *testing.T) {
 		want    string // a part of the only event; empty for no event
 		again   time.Duration
 	}{
-		"an outage":             {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), Run: "r1"}), want: "Outage open: Outage of plan fleet/prod | The signals of policy watch have failed since 2026-11-30 18:49 UTC. The policy created run r1."},
+		"an outage":             {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), Run: "r1"}), want: "Outage open: Outage of plan fleet/prod: down since 2026-11-30 18:49 UTC | The signals of policy watch fail. The policy created run r1. Follow the run of the policy. | refloat why prod -n fleet"},
 		"an outage without run": {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute)}), want: "does not start a run: too many look dead"},
 		"an older outage":       {objects: policy(&v1beta1.Outage{Since: *ago(100 * time.Hour)}), want: "Outage open"},
 		"its cluster is gone":   {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), OverAt: ago(0)}), want: "Outage open"},
@@ -151,9 +151,12 @@ func TestFind(t *testing.T) {
 		"approved":          {objects: run(asks, approved)},
 		"no fence":          {objects: run(asks, approved, unfenced), want: "could not be fenced and may still run. | refloat why r1"},
 
-		"success":                  {objects: run(ended)},
-		"not as before":            {objects: run(ended, lacking), want: "NotAsBefore once: The rebuild of plan fleet/dev lacks something that ran before | The cluster of run r1 matches Git, but it lacks a host"},
-		"failure":                  {objects: run(asks, failed("TimedOut")), want: "RunFailed once: The rebuild of plan fleet/dev failed | Run r1 failed in phase Waves (TimedOut): one two | refloat why r1 -n fleet"},
+		"success":       {objects: run(ended)},
+		"not as before": {objects: run(ended, lacking), want: "NotAsBefore once: The rebuild of plan fleet/dev lacks something that ran before | The cluster of run r1 matches Git, but it lacks a host"},
+		"failure":       {objects: run(asks, failed("TimedOut")), want: "RunFailed once: The rebuild of plan fleet/dev failed | one two. Run r1 failed in phase Waves (TimedOut). | refloat why r1 -n fleet"},
+		"a bad commit": {objects: run(failed("StateInvalid"), func(r *v1beta1.RecoveryRun) {
+			r.Status.Failure.Message = "commit 0123456789ab: a.yaml is missing"
+		}), want: "| a.yaml is missing (commit 0123456789ab). Run r1 failed"},
 		"an old failure":           {objects: run(failed("TimedOut"), func(r *v1beta1.RecoveryRun) { r.Status.FinishedAt = ago(25 * time.Hour) })},
 		"cancelled":                {objects: run(failed("Cancelled"))},
 		"not needed":               {objects: run(failed("JustRebuilt"))},
@@ -293,7 +296,7 @@ func TestEarlierOutagesAreStillEvents(t *testing.T) {
 	for _, age := range []time.Duration{30 * time.Hour, 3 * time.Hour, 2 * time.Hour} {
 		detect.AddOutage(&p.Status, v1beta1.Outage{Since: *ago(age), ResolvedAt: ago(age - time.Minute)})
 	}
-	if events := ofPolicy(p, ago(0).Time); len(events) != 2 || events[0].ID == events[1].ID {
+	if events := ofPolicy(p, nil, ago(0).Time); len(events) != 2 || events[0].ID == events[1].ID {
 		t.Errorf("the ends of the last day: %+v", events)
 	}
 }

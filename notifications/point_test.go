@@ -18,7 +18,7 @@ func TestBadCommitIsAnnounced(t *testing.T) {
 		plans[i].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRecoverable, Status: status, Message: "payments.yaml is missing", LastTransitionTime: metav1.NewTime(at)}}
 	}
 	runs := make([]v1beta1.RecoveryRun, 2)
-	for i, skipped := range []*v1beta1.SkippedCommit{nil, recovery.Skip("0123456789ab", "Ada", "payments.yaml is missing")} {
+	for i, skipped := range []*v1beta1.SkippedCommit{nil, recovery.Skip("0123456789ab", "Ada", "commit 0123456789ab: payments.yaml is missing")} {
 		runs[i].Status.Pinned = &v1beta1.PinnedInputs{}
 		recovery.RecordPointUsed(&runs[i], recovery.PointUse{Verified: true, Skipped: skipped}, at)
 	}
@@ -26,7 +26,7 @@ func TestBadCommitIsAnnounced(t *testing.T) {
 	if err != nil || len(events) != 2 {
 		t.Fatalf("got %+v, %v", events, err)
 	}
-	if e := events[0]; e.Type != v1beta1.EventFellBack || !strings.Contains(e.Message, "commit 0123456789ab by Ada cannot be used: payments.yaml is missing") {
+	if e := events[0]; e.Type != v1beta1.EventFellBack || !strings.HasPrefix(e.Message, "payments.yaml is missing (commit 0123456789ab by Ada cannot be used); the run uses") {
 		t.Errorf("got %+v", e)
 	}
 	if e := events[1]; e.Type != v1beta1.EventUnrecoverable || e.State != Open || e.Message != "payments.yaml is missing" {

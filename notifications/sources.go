@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/states"
@@ -24,12 +25,12 @@ import (
 // keepResults is how long the result of a run is an event.
 const keepResults = 24 * time.Hour
 
-func ofPolicy(policy *v1beta1.FailoverPolicy, now time.Time) []Event {
+func ofPolicy(policy *v1beta1.FailoverPolicy, runs []v1beta1.RecoveryRun, now time.Time) []Event {
 	var events []Event
 	for _, outage := range slices.Backward(policy.Status.Outages) {
 		events = append(events, ofResolved(policy, &outage, now)...)
 	}
-	return slices.Concat(events, ofOutage(policy), ofMissingPlan(policy))
+	return slices.Concat(events, ofOutage(policy, runs), ofMissingPlan(policy))
 }
 
 // ofMissingPlan says that a policy has stopped watching, for example because its plan was renamed.
@@ -51,7 +52,6 @@ func aboutPolicy(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage) Event {
 	return Event{
 		ID: idOf(v1beta1.EventOutage, policy.UID, outage.Since.UnixMicro()), Type: v1beta1.EventOutage, State: Open, Time: outage.Since.Time,
 		Namespace: policy.Namespace, Plan: detect.PlanOf(policy, outage), Policy: policy.Name, Run: outage.Run,
-		Command: fmt.Sprintf("refloat get policies %s -n %s", policy.Name, policy.Namespace),
 	}
 }
 
@@ -62,38 +62,48 @@ func ofResolved(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, now time
 	}
 	e := aboutPolicy(policy, outage)
 	e.State, e.Title = Closed, fmt.Sprintf("Closed: outage of plan %s/%s", e.Namespace, e.Plan)
-	e.Message = fmt.Sprintf("It began at %s. %s", stamp(e.Time), outage.Resolution)
+	e.Message = fmt.Sprintf("%s The outage began at %s.", outage.Resolution, stamp(e.Time))
 	e.Command = fmt.Sprintf("refloat status %s -n %s", e.Plan, e.Namespace)
 	return one(e)
 }
 
-func ofOutage(policy *v1beta1.FailoverPolicy) []Event {
+func ofOutage(policy *v1beta1.FailoverPolicy, runs []v1beta1.RecoveryRun) []Event {
 	outage := detect.Unresolved(policy)
 	if outage == nil {
 		return nil
 	}
 	e := aboutPolicy(policy, outage)
-	e.Title = fmt.Sprintf("Outage of plan %s/%s", e.Namespace, e.Plan)
-	e.Message = fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(e.Time))
+	e.Title = fmt.Sprintf("%s of plan %s/%s: down since %s", states.Outage, e.Namespace, e.Plan, stamp(e.Time))
+	e.Message = fmt.Sprintf("The signals of policy %s fail.", policy.Name)
+	if c := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionClusterHealthy); c != nil {
+		e.Message = fmt.Sprintf("Policy %s reports: %s.", policy.Name, text.Shorten(c.Message, maxMessage/3))
+	}
 	if armed := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionArmed); e.Run != "" {
 		e.Message += fmt.Sprintf(" The policy created run %s.", e.Run)
-	} else if armed != nil && armed.Reason == v1beta1.ReasonNoCluster {
-		e.Message = fmt.Sprintf("Policy %s has reported an outage since %s. The Cluster no longer exists.", policy.Name, stamp(e.Time))
-		e.Command = fmt.Sprintf("refloat wake %s -n %s", e.Plan, e.Namespace)
-	} else if armed != nil && armed.Status == metav1.ConditionFalse {
+	} else if armed != nil && armed.Status == metav1.ConditionFalse && armed.Reason != v1beta1.ReasonNoCluster {
 		e.Message += " The policy does not start a run: " + armed.Message + "."
 	}
 	ready := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionReady)
 	if ready != nil && ready.Reason == v1beta1.ReasonProposesOnly {
 		e.Message += " Its mode is Automatic, but " + ready.Message + "."
 	}
+	var run *v1beta1.RecoveryRun
+	if i := slices.IndexFunc(runs, func(r v1beta1.RecoveryRun) bool { return r.Name == e.Run && !r.Finished() }); i >= 0 {
+		run = &runs[i]
+	}
+	step := detect.NextStep(policy, outage, run)
+	e.Message += " " + step.Advice + "."
+	e.Command = step.Command
 	return one(e)
 }
 
 // OfPlan returns the current events of a plan. One that has failed over has none, because it must not be rebuilt.
 func OfPlan(plan *v1beta1.RecoveryPlan) []Event {
 	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
-	if active := plan.Status.Active; c == nil || c.Status != metav1.ConditionFalse || active != nil && active.Plan != plan.Name {
+	if c == nil || c.Status != metav1.ConditionFalse || verdict.Disproved(plan) {
+		return nil
+	}
+	if active := plan.Status.Active; active != nil && active.Plan != plan.Name {
 		return nil
 	}
 	return one(Event{
@@ -110,7 +120,7 @@ func ofFallback(run *v1beta1.RecoveryRun) []Event {
 		return nil
 	}
 	e := about(run, v1beta1.EventFellBack, Once, c.LastTransitionTime.Time, "uses a recovery point")
-	e.Message = fmt.Sprintf("Run %s does not use the current commit: %s", run.Name, c.Message)
+	e.Message = c.Message
 	if note := recovery.SuspensionNote(recovery.ScopeOf(run)); note != "" {
 		e.Message += ". " + note
 	}
@@ -154,7 +164,7 @@ func OfRun(run *v1beta1.RecoveryRun, now time.Time) []Event {
 		e := about(run, v1beta1.EventRebuildLate, Open, due, "is late")
 		e.Message = fmt.Sprintf("The cluster was due at %s.", stamp(due))
 		if waiting := run.Status.Waiting; waiting != nil {
-			e.Message += fmt.Sprintf(" Run %s waits for %s", run.Name, waiting.For)
+			e.Message = fmt.Sprintf("Run %s waits for %s. %s", run.Name, text.Shorten(waiting.For, maxMessage/2), e.Message)
 		}
 		events = append(events, e.tidy())
 	}
@@ -210,13 +220,20 @@ func ofResult(run *v1beta1.RecoveryRun) []Event {
 	if failure == nil || expected(run) {
 		return nil
 	}
-	verb := recovery.StateOf(run).Verb()
-	e := about(run, v1beta1.EventRunFailed, Once, ended, verb)
-	e.Message = fmt.Sprintf("Run %s %s in phase %s (%s)", run.Name, verb, failure.Phase, failure.Reason)
-	if failure.Message != "" {
-		e.Message += ": " + failure.Message
-	}
+	e := about(run, v1beta1.EventRunFailed, Once, ended, recovery.StateOf(run).Verb())
+	e.Message = failureOf(run)
 	return one(e)
+}
+
+// failureOf returns the cause of a failure, and then where it happened.
+func failureOf(run *v1beta1.RecoveryRun) string {
+	f := run.Status.Failure
+	where := fmt.Sprintf("Run %s %s in phase %s (%s).", run.Name, recovery.StateOf(run).Verb(), f.Phase, f.Reason)
+	if f.Message == "" {
+		return where
+	}
+	cause := text.Shorten(recovery.CauseFirst(f.Message), maxMessage-len(where)-len(". "))
+	return strings.TrimSuffix(cause, ".") + ". " + where
 }
 
 // expected reports whether a failure needs no attention: the run was stopped on purpose, was not

@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"fmt"
+	"regexp"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -93,12 +94,21 @@ func FellBack(run *v1beta1.RecoveryRun) bool {
 	return c != nil && c.Reason == v1beta1.ReasonFellBack && !run.IsTeardown()
 }
 
-// Skip describes a commit that a run cannot use. commit is empty if the run did not get as far as reading it.
+// ofCommit matches the commit before an error of rendering.
+var ofCommit = regexp.MustCompile(`(?s)^(commit [0-9a-f]{12}): (.*)`)
+
+// CauseFirst moves the commit with which an error of rendering begins to its end.
+func CauseFirst(problem string) string { return ofCommit.ReplaceAllString(problem, "$2 ($1)") }
+
+// Skip describes a commit that a run cannot use, beginning with the cause. commit is empty if the run did not get as
+// far as reading it.
 func Skip(commit, author, why string) *v1beta1.SkippedCommit {
-	message := fmt.Sprintf("commit %.12s by %s cannot be used: %s", commit, author, why)
+	const maxCause = MaxWaiting * 3 / 4 // the rest is for the commit and its author
+	which := fmt.Sprintf("commit %.12s by %s", commit, author)
 	if commit == "" {
-		message = "the current commit cannot be used: " + why
+		which = "the current commit"
 	}
+	message := fmt.Sprintf("%s (%s cannot be used)", text.Shorten(ofCommit.ReplaceAllString(why, "$2"), maxCause), which)
 	return &v1beta1.SkippedCommit{Commit: commit, Message: text.Shorten(message, MaxWaiting)}
 }
 
@@ -114,7 +124,7 @@ func RecordPointUsed(run *v1beta1.RecoveryRun, use PointUse, now time.Time) {
 		note += ", because nothing is trusted since " + text.Timestamp(pinned.CompromisedSince)
 	case use.Skipped != nil:
 		reason = v1beta1.ReasonFellBack
-		note += ", because " + use.Skipped.Message
+		note = use.Skipped.Message + "; " + note
 	}
 	SetCondition(run, now, v1beta1.ConditionFromPoint, metav1.ConditionTrue, reason, note)
 }

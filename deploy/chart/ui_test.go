@@ -137,3 +137,11 @@ func TestWrongValuesOfThePage(t *testing.T) {
 		}
 	}
 }
+
+func TestNotificationsGetTheURL(t *testing.T) {
+	all := mustRender(t, "ops", "ui: {url: 'https://r.example.com'}")
+	args := find[appsv1.Deployment](t, all, "Deployment", deploy.Controller).Spec.Template.Spec.Containers[0].Args
+	if !slices.Contains(args, "--ui-url=https://r.example.com") {
+		t.Errorf("the flags are %q", args)
+	}
+}

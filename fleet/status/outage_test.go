@@ -23,6 +23,9 @@ func TestOutage(t *testing.T) {
 		"a proposal": {changes{standby, running(v1beta1.OperationFailover, v1beta1.PhaseApproval)}, "Outage: refloat run approve r -n fleet"},
 		"a drill":    {changes{standby, running(v1beta1.OperationDrill, v1beta1.PhaseWaves)}, "Outage: refloat failover dev -n fleet"},
 		"recovering": {changes{running(v1beta1.OperationRebuild, v1beta1.PhaseWaves)}, "Starting: refloat why r -n fleet"},
+		"the policy is about to act": {changes{standby, func(in *objects) {
+			in.Policies[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionArmed, Status: metav1.ConditionTrue}}
+		}}, "Outage: refloat why dev -n fleet"},
 		"the run failed": {changes{func(in *objects) {
 			last := in.Policies[0].Status.LastOutage()
 			last.Run, last.Result = "first", v1beta1.AttemptFailed

@@ -14,8 +14,10 @@ const (
 // pairing is what plans and policies say about one plan.
 type pairing struct {
 	partners []string
-	// primary is true if the plan can fail over to another one, and standsIn if another one has failed over to it.
-	primary, standsIn bool
+	// primary is true if the plan can fail over to another one.
+	primary bool
+	// activeFor is the plan that has failed over to this one; empty if none has.
+	activeFor string
 }
 
 func (x *index) addPairs(in *Objects) {
@@ -42,7 +44,10 @@ func (x *index) pair(namespace, primary, standby string, tookOver bool) {
 	}
 	from, to := x.pairs[key(namespace, primary)], x.pairs[key(namespace, standby)]
 	from.partners, from.primary = append(from.partners, standby), true
-	to.partners, to.standsIn = append(to.partners, primary), to.standsIn || tookOver
+	to.partners = append(to.partners, primary)
+	if tookOver {
+		to.activeFor = primary
+	}
 	x.pairs[key(namespace, primary)], x.pairs[key(namespace, standby)] = from, to
 }
 
@@ -54,7 +59,7 @@ func (x *index) role(c *Cluster) (Role, []string) {
 	}
 	partners := text.Distinct(p.partners)
 	switch {
-	case !p.standsIn && (c.ActivePlan != "" || !p.primary):
+	case p.activeFor == "" && (c.ActivePlan != "" || !p.primary):
 		return Standby, partners
 	case c.Gone:
 		return "", partners

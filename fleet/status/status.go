@@ -80,6 +80,8 @@ type Cluster struct {
 	// Role is empty unless the plan is one of a failover pair. Partners are the other plans.
 	Role     Role     `json:"role,omitempty"`
 	Partners []string `json:"partners,omitempty"`
+	// ActiveFor is the plan whose cluster this one replaces after a failover.
+	ActiveFor string `json:"activeFor,omitempty"`
 	// ActivePlan is the plan whose cluster replaces this one after a failover.
 	ActivePlan  string                 `json:"activePlan,omitempty"`
 	Recoverable metav1.ConditionStatus `json:"recoverable"`
@@ -159,7 +161,7 @@ func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 	if c.rebuilt != nil {
 		c.Commit, c.Point = c.rebuilt.Commit, c.rebuilt.Point
 	}
-	c.ActivePlan = activePlan(plan)
+	c.ActivePlan, c.ActiveFor = activePlan(plan), x.pairs[key(plan.Namespace, plan.Name)].activeFor
 	if c.ActivePlan != "" && c.State.Level() == states.Bad { // a fenced cluster is not expected to work
 		c.State, c.Reason = states.Replaced, ""
 	}
@@ -233,9 +235,9 @@ func (c *Cluster) whyUnrecoverable() string {
 	first := c.Blockers[0]
 	ofCommit := first.Check == verdict.CheckGit || first.Check == verdict.CheckRendering
 	if ofCommit && c.plan != nil && slices.ContainsFunc(c.plan.Status.Points, v1beta1.RecoveryPoint.Verified) {
-		return "cannot be rebuilt from Git, but has a recovery point: " + first.Message
+		return "cannot be rebuilt from Git, but has a recovery point: " + recovery.CauseFirst(first.Message)
 	}
-	return "cannot be rebuilt: " + first.Message
+	return "cannot be rebuilt: " + recovery.CauseFirst(first.Message)
 }
 
 // Note returns the most important fact about the cluster besides its state; empty if there is none.
@@ -251,6 +253,10 @@ func (c *Cluster) Note() string {
 		return "failed over to plan " + c.ActivePlan
 	case len(c.Holds) > 0:
 		return "held: " + c.Holds[0].Reason
+	case c.ActiveFor != "" && c.Commit != "":
+		return fmt.Sprintf("active for plan %s, at commit %.12s", c.ActiveFor, c.Commit)
+	case c.ActiveFor != "":
+		return "active for plan " + c.ActiveFor
 	}
 	return c.Reason
 }

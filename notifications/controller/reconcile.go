@@ -43,6 +43,8 @@ type Reconciler struct {
 	// Reader reads from the API server. A cached Notifier could lack the last events that were sent.
 	Reader client.Reader
 	Clock  clock.PassiveClock
+	// Page is the address of the web page, for links; empty for none.
+	Page string
 
 	busy shares
 }
@@ -80,6 +82,7 @@ func (r *Reconciler) reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		return r.at(n.Status.RetryAt.Time), r.record(ctx, n, before)
 	}
 	if d := notifications.Decide(n, current, now); len(d.Send) > 0 {
+		r.complete(ctx, n.Namespace, objects, d.Send)
 		if err := r.attempt(ctx, n, current, d.Send); err != nil {
 			return ctrl.Result{}, err
 		}
@@ -153,7 +156,6 @@ func (r *Reconciler) attempt(ctx context.Context, n *v1beta1.Notifier, current, 
 		notifications.RecordFailure(n, v1beta1.ReasonInvalid, err, r.Clock.Now())
 		return nil
 	}
-	r.addDetails(ctx, events)
 	began := r.Clock.Now()
 	n.Status.ObservedGeneration, n.Status.RetryAt = n.Generation, new(metav1.NewTime(began.Add(attemptLasts)))
 	if err := r.Client.Status().Update(ctx, n); err != nil {
@@ -182,23 +184,23 @@ func (r *Reconciler) attempt(ctx context.Context, n *v1beta1.Notifier, current, 
 	return nil
 }
 
-// addDetails reads the runs of events again, because the cache drops the messages of finished runs.
-func (r *Reconciler) addDetails(ctx context.Context, events []notifications.Event) {
+// complete adds the details and the links to events.
+func (r *Reconciler) complete(ctx context.Context, namespace string, objects notifications.Objects, events []notifications.Event) {
 	reads := 0
-	for i, e := range events {
-		if e.Run == "" || reads == maxDetails {
-			continue
+	read := func(name string) *v1beta1.RecoveryRun {
+		if name == "" || reads == maxDetails {
+			return nil
 		}
 		reads++
 		run := &v1beta1.RecoveryRun{}
-		if r.Reader.Get(ctx, client.ObjectKey{Namespace: e.Namespace, Name: e.Run}, run) != nil {
-			continue // the event is sent without them
+		if r.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, run) != nil {
+			return nil // the event is sent without its details
 		}
-		for _, full := range notifications.OfRun(run, r.Clock.Now()) {
-			if full.ID == e.ID {
-				events[i] = full
-			}
-		}
+		return run
+	}
+	for i, e := range events {
+		events[i] = notifications.Complete(e, objects, read, r.Clock.Now())
+		events[i].URL = events[i].Link(r.Page)
 	}
 }
 

@@ -158,7 +158,7 @@ func TestRestartsRepeatNothing(t *testing.T) {
 	w.writes = 0 // nothing is left to write
 	w.after(time.Hour, maxRequests+2, 0)
 	w.ready("True Succeeded")
-	if got := w.requests()[0].Message; !strings.HasSuffix(got, "(TimedOut): the details") {
+	if got := w.requests()[0].Message; !strings.HasPrefix(got, "the details. Run ") {
 		t.Errorf("the message is %q", got)
 	}
 }

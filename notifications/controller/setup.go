@@ -33,8 +33,8 @@ const (
 	lastBackoff  = 30 * time.Second
 )
 
-// SetupWithManager adds the controller of Notifiers to a manager.
-func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock) error {
+// SetupWithManager adds the controller of Notifiers to a manager. page is the address of the web page; empty for none.
+func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock, page string) error {
 	all := notifiersOfNamespace(mgr.GetCache())
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("notifier").
@@ -49,7 +49,7 @@ func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock) error {
 		Watches(&v1beta1.ClusterRecord{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: ctrlopts.Updates(recordChanged)})).
 		Watches(&v1beta1.FailoverPolicy{}, all).
 		WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).
-		Complete(&Reconciler{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall})
+		Complete(&Reconciler{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall, Page: page})
 }
 
 // runChanged reports whether an update can change the events of a run. Most updates are progress.

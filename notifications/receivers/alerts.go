@@ -18,6 +18,9 @@ func pagerDuty(e notifications.Event, routingKey string) object {
 	if e.State == notifications.Closed {
 		body["event_action"] = "resolve"
 	}
+	if e.URL != "" {
+		body["links"] = []object{{"href": e.URL, "text": linkText(e)}}
+	}
 	body["payload"] = object{
 		"summary": e.Title, "severity": e.Severity, "source": path.Join("refloat", e.Namespace, e.Plan), "timestamp": e.Time,
 		"group": e.Namespace, "class": e.Type,
@@ -53,6 +56,7 @@ func alerts(events []notifications.Event, now time.Time) []object {
 			}),
 			"annotations": present(map[string]string{
 				"summary": e.Title, "description": e.Message, "command": e.Command, "run": e.Run, "schedule": e.Schedule, "policy": e.Policy,
+				"url": e.URL,
 			}),
 		})
 	}

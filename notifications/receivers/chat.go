@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/notifications"
 )
@@ -53,6 +54,13 @@ func subject(events []notifications.Event) string {
 	return fmt.Sprintf("%s (and %d more)", events[0].Title, len(events)-1)
 }
 
+func linkText(e notifications.Event) string {
+	if e.Type == v1beta1.EventTeardownNear {
+		return "Snooze in Refloat"
+	}
+	return "Open in Refloat"
+}
+
 var slackEscapes = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
 
 // slack returns a message for an incoming webhook. Slack does not parse rich text, so a quoted error
@@ -70,6 +78,9 @@ func slack(events []notifications.Event) object {
 		}
 		if e.Command != "" {
 			parts = append(parts, object{"type": "text", "text": e.Command, "style": object{"code": true}})
+		}
+		if e.URL != "" {
+			parts = append(parts, object{"type": "text", "text": "\n"}, object{"type": "link", "url": e.URL, "text": linkText(e)})
 		}
 		blocks = append(blocks, block(parts...))
 	}
@@ -98,6 +109,9 @@ func teams(events []notifications.Event) object {
 		body = append(body, line("large", object{"text": e.Title, "weight": "bolder", "color": color}), line("small", object{"text": e.Message}))
 		if e.Command != "" {
 			body = append(body, line("small", object{"text": e.Command, "fontType": "monospace"}))
+		}
+		if e.URL != "" {
+			body = append(body, line("small", object{"text": linkText(e), "selectAction": object{"type": "Action.OpenUrl", "url": e.URL}}))
 		}
 	}
 	if more != "" {

@@ -76,7 +76,7 @@ func (m *mailbox) message(events []notifications.Event, now time.Time) *gomail.M
 	var body strings.Builder
 	shown, more := listed(events)
 	for _, e := range shown {
-		fmt.Fprintf(&body, "%s\n\n", strings.TrimSpace(e.Title+"\n"+e.Message+"\n"+e.Command))
+		fmt.Fprintf(&body, "%s\n\n", strings.TrimSpace(e.Title+"\n"+e.Message+"\n"+e.Command+"\n"+e.URL))
 	}
 	message.SetBodyString(gomail.TypeTextPlain, body.String()+more)
 	return message

@@ -41,6 +41,7 @@ var (
 	hostile = notifications.Event{
 		ID: "fedcba9876543210", Type: v1beta1.EventRunFailed, State: notifications.Once, Severity: notifications.Warning, Namespace: "fleet", Plan: "<!channel>", Run: "r1",
 		Time: now, Title: "The drill of plan fleet/<!channel> failed", Message: "[Sign in](https://example.com) in Zürich", Command: "refloat why r1 -n fleet",
+		URL: "https://refloat.example.com/runs/fleet/r1",
 	}
 )
 

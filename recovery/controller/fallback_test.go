@@ -312,7 +312,7 @@ func (w *storing) fallsBack(name, pattern string) *v1beta1.RecoveryRun {
 	w.t.Helper()
 	run := w.succeeds(name)
 	note := recovery.PointNote(run)
-	if run.Status.Pinned.Commit != w.good || !regexp.MustCompile("because .*"+pattern).MatchString(note) {
+	if run.Status.Pinned.Commit != w.good || !regexp.MustCompile("(?s)"+pattern+".*; the run uses recovery point").MatchString(note) {
 		w.t.Errorf("run %s has commit %s and the note %q", name, run.Status.Pinned.Commit, note)
 	}
 	return run

@@ -267,7 +267,7 @@ func TestFallback(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		bad := w.breakCommit()
-		run := w.fallsBack(w.start("run", v1beta1.OperationRebuild, w.scheduled), bad[:12]+` by \w.*state/all.yaml`)
+		run := w.fallsBack(w.start("run", v1beta1.OperationRebuild, w.scheduled), "^state/all.yaml.*"+bad[:12]+` by \w`)
 		if last := w.planNow().Status.LastRun(); last.Point != run.Status.Pinned.Point {
 			t.Errorf("the plan has %+v", last)
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -33,6 +34,8 @@ func NextStep(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, run *v1bet
 		return step("Follow the run", "why", run.Name)
 	case outage.Result == v1beta1.AttemptFailed:
 		return step("See why the run failed", "why", outage.Run)
+	case outage.Run != "" && outage.Result == "", armed != nil && armed.Status == metav1.ConditionTrue:
+		return step("Follow the run of the policy", "why", plan)
 	case policy.Spec.StandbyRef != nil && plan == policy.Spec.PlanRef.Name:
 		return step("Switch to the standby", "failover", plan)
 	case armed != nil && armed.Reason == v1beta1.ReasonNoCluster:

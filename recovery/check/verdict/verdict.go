@@ -18,6 +18,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // The checks whose findings other code looks for.
@@ -124,9 +125,11 @@ func (v Verdict) condition(generation int64, now time.Time) metav1.Condition {
 	}
 	switch c.Status {
 	case metav1.ConditionFalse:
-		first, blockers := v.Findings[0], Count(v.Findings, v1beta1.SeverityBlocker)
 		c.Reason = v1beta1.ReasonUnrecoverable
-		c.Message = fmt.Sprintf("%s: first %s: %s", text.Count(blockers, "blocker"), first.Check, first.Message)
+		c.Message = recovery.CauseFirst(v.Findings[0].Message)
+		if others := Count(v.Findings, v1beta1.SeverityBlocker) - 1; others > 0 {
+			c.Message += " (and " + text.Count(others, "more blocker") + ")"
+		}
 	case metav1.ConditionUnknown:
 		c.Reason = v1beta1.ReasonCheckFailed
 		c.Message = cmp.Or(v.unknown, "nothing was rendered")

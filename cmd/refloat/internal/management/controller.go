@@ -174,7 +174,7 @@ func (o *controllerOptions) setUpForAllPlans(mgr ctrl.Manager, roles roles) erro
 	if err := o.ui.setUp(mgr, roles.own, o.only); err != nil {
 		return fmt.Errorf("set up the web page: %w", err)
 	}
-	if err := errors.Join(notifiers.SetupWithManager(mgr, o.Clock), mgr.Add(runmetrics.New(mgr.GetCache()))); err != nil {
+	if err := errors.Join(notifiers.SetupWithManager(mgr, o.Clock, o.ui.url), mgr.Add(runmetrics.New(mgr.GetCache()))); err != nil {
 		return fmt.Errorf("set up notifications: %w", err)
 	}
 	return nil

@@ -15,18 +15,23 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/fleet/ui"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // uiOptions configure the web page of the controller.
-type uiOptions struct{ address, certDir string }
+type uiOptions struct{ address, certDir, url string }
 
 func (o *uiOptions) add(flags *pflag.FlagSet) {
 	flags.StringVar(&o.address, "ui-addr", "",
 		"address of the web page, served with TLS to users who sign in with their own token; empty for none")
+	flags.StringVar(&o.url, "ui-url", "", "URL at which users open the web page; notifications link to it")
 	flags.StringVar(&o.certDir, "ui-cert-dir", "", "directory with tls.crt and tls.key for the web page (default: a self-signed certificate)")
 }
 
 func (o *uiOptions) setUp(mgr ctrl.Manager, server *rest.Config, namespace string) error {
+	if o.url != "" && !text.HasAnyPrefix(o.url, "https://", "http://") {
+		return cli.UsageError("--ui-url %q is not a URL. Use the form https://refloat.example.com", o.url)
+	}
 	if o.address == "" {
 		return nil
 	}

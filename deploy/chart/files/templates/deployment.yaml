@@ -19,6 +19,9 @@
 {{- with .Values.watchNamespace }}
 {{- $args = append $args (printf "--namespace=%s" .) }}
 {{- end }}
+{{- with .Values.ui.url }}
+{{- $args = append $args (printf "--ui-url=%s" .) }}
+{{- end }}
 
 {{- $store := .Values.store }}
 {{- range $variable := $container.env }}
