@@ -137,6 +137,7 @@ func (d *drillRun) render(ctx context.Context) (message string, err error) {
 	}
 	r := d.rendered
 	d.report.RenderDigest, d.report.Drilled, d.report.Unread, d.report.Notes = r.Digest, r.Drilled, r.Unread, r.Warnings
+	d.report.Volumes = r.Volumes
 	return text.Count(len(r.State), "object") + " in " + text.Count(r.Waves, "wave"), r.Stuck
 }
 

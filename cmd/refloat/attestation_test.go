@@ -78,6 +78,7 @@ func TestAttestationCheck(t *testing.T) {
 	}{
 		"match":         {[]string{match, "--public-key", public}, 0, "Succeeded", "the signature is valid"},
 		"exemptions":    {[]string{match, "--public-key", public}, 0, "it is gone", ""},
+		"as a page":     {[]string{match, "--public-key", public, "-o", "html"}, 0, "The signature was verified.", ""},
 		"as JSON":       {[]string{match, "--public-key", public, "-o", "json"}, 0, `"result": "Succeeded"`, ""},
 		"failed run":    {[]string{failed, "--public-key", public}, 1, "Failed", "the signature is valid"},
 		"other key":     {[]string{match, "--public-key", other}, 1, "", "the signature is not valid"},

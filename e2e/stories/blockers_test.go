@@ -93,7 +93,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 
 	out := box.must(t, "teardown", name, "-n", "default", "--confirm", name, "--override=unrecoverable", "--reason", "the shop is closed").stderr
 	assertGone(t, name)
-	forced := box.must(t, "report", runNamed(t, out), "-n", "default").stdout
+	forced := box.must(t, "report", runNamed(t, out), "-n", "default", "-v").stdout
 	for _, want := range []string{"the shop is closed", "blockers were ignored"} {
 		if !strings.Contains(forced, want) {
 			t.Errorf("the report does not say %q:\n%s", want, forced)

@@ -128,7 +128,7 @@ func proposalIsRejected(t *testing.T, s *story, chat *inbox) {
 	if policy.Status.LastOutage().Attempts != 1 {
 		t.Errorf("the policy started another run: %+v", policy.Status.LastOutage())
 	}
-	out := approver("report", s.name).stdout
+	out := approver("report", s.name, "-v").stdout
 	if !strings.Contains(strings.Join(strings.Fields(out), " "), "rejected by "+user+": the network team is on it") {
 		t.Errorf("the report lacks the user or the reason:\n%s", out)
 	}
@@ -167,7 +167,7 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 	}
 	awaitPolicy(t, s.name, "the end of the outage", outageIsOver)
 	chat.gets(t, "Outage closed", "ApprovalWaiting closed")
-	box.run(t, "report", run.Name).says(t, 0, "it is dead", "api-server", "downtime")
+	box.run(t, "report", run.Name, "-v").says(t, 0, "it is dead", "api-server", "downtime")
 
 	// The policy now watches the standby.
 	awaitPolicy(t, s.name, "a healthy standby", reason(v1beta1.ConditionClusterHealthy, "AsExpected"))

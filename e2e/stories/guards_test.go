@@ -124,5 +124,5 @@ func teardownPassesGuards(t *testing.T, s *story) {
 	if n := deletionsOf(readAudit(t, filepath.Join(box.dir, "management")), s.name); n != 2 {
 		t.Errorf("the Cluster was deleted %d times, want once by the rebuild and once by the teardown", n)
 	}
-	box.run(t, "report", s.name).says(t, 0, ownedObjects...)
+	box.run(t, "report", s.name, "-v").says(t, 0, ownedObjects...)
 }

@@ -80,7 +80,7 @@ func lossIsAdopted(t *testing.T, s *story) {
 	if out := box.must(t, "why", id, "-n", "default").stdout; !strings.Contains(out, "refloat loss "+name) {
 		t.Errorf("why does not tell what to do:\n%s", out)
 	}
-	if out := box.must(t, "report", id, "-n", "default").stdout; !strings.Contains(out, "Secret shop/payment") || strings.Contains(out, secretCanary) {
+	if out := box.must(t, "report", id, "-n", "default", "-v").stdout; !strings.Contains(out, "Secret shop/payment") || strings.Contains(out, secretCanary) {
 		t.Errorf("the report:\n%s", out)
 	}
 

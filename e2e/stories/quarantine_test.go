@@ -152,7 +152,7 @@ func refusedLoadBalancer(t *testing.T, kube kubernetes.Interface) {
 
 func assertReportsWhatItChanged(t *testing.T, id string) {
 	t.Helper()
-	out := box.must(t, "report", id, "-n", "default").stdout
+	out := box.must(t, "report", id, "-n", "default", "-v").stdout
 	for _, want := range []string{
 		"Drill of plan default/teeth-file-", ": Succeeded\n", "Deployment.apps external-dns/external-dns has 0 replicas (KnownController)",
 		"ClusterIssuer.cert-manager.io letsencrypt is self-signed (Certificates)", "CronJob.batch web/charge is suspended (CronJob)",

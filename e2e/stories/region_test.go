@@ -96,7 +96,7 @@ func TestKeptDrill(t *testing.T) {
 	first := runNamed(t, kept.stderr)
 	killProcesses(t, "controller")
 	mostlyWaits(t) // only now, because the other tests share the controller
-	box.run(t, "report", first).says(t, 0, "Failed", "front: Passed", "orders: Failed", "inside: NotProvable")
+	box.run(t, "report", first, "-v").says(t, 0, "Failed", "front: Passed", "orders: Failed", "inside: NotProvable")
 
 	patchPlan(t, name, `{"spec": {"verify": null}}`)
 	second := start(t, "drill", name, "--keep", "1s")

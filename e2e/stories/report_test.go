@@ -17,7 +17,7 @@ import (
 // TestDrillsAndTheirReports drills a repository that has an unknown controller with cloud credentials.
 func TestDrillsAndTheirReports(t *testing.T) {
 	parallel(t)
-	s := &story{name: "reported", repo: newRepository(t, map[string]string{"state/a.yaml": aNamespace + mover})}
+	s := &story{name: "reported", repo: newRepository(t, map[string]string{"state/a.yaml": aNamespace + mover + aClaim})}
 	s.step(t, "the unknown controller stops a drill", unknownControllerStopsADrill)
 	s.step(t, "with an override, two drills have reports", reportsOfTwoDrills)
 }
@@ -32,6 +32,14 @@ spec:
   template:
     metadata: {labels: {app: mover}}
     spec: {containers: [{name: mover, image: "registry.example.com/mover:1", env: [{name: AWS_SECRET_ACCESS_KEY, value: geheim}]}]}
+`
+
+const aClaim = `
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: db, namespace: default}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `
 
 // unknownControllerStopsADrill checks that nothing is created, and that the error contains the fix.
@@ -70,9 +78,8 @@ func reportsOfTwoDrills(t *testing.T, s *story) {
 		}
 	}
 
-	if trend := box.must(t, "report", "--trend", name, "-n", "default").stdout; !strings.Contains(trend, "2 measured") || !strings.Contains(trend, "against "+first) {
-		t.Errorf("the trend:\n%s", trend)
-	}
+	box.run(t, "report", first, "-n", "default").says(t, 0, "No data was restored. 1 volume started empty: default/db.")
+	box.run(t, "report", "--since", "2020-01-01", name, "-n", "default", "--operation", "drill").says(t, 0, first, "Median ", "2 runs: 2 succeeded")
 	check(t, as(t, "ada").Delete(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: first}}))
 	store, key := localsandbox.ControllerStore(box.dir)
 	if r := box.must(t, "report", "--since", "2020-01-01", name, "-n", "default", "--store", store, "--store-key", key); !strings.Contains(r.stdout, first) || !strings.Contains(r.stderr, "Checked 2 reports") {

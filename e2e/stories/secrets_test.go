@@ -141,7 +141,7 @@ func everythingWritten(t *testing.T, plan string) map[string][]byte {
 			continue
 		}
 		for _, form := range []string{"json", "text", "html", "markdown", "junit"} {
-			written[form+" report of "+run.Metadata.Name] = []byte(box.must(t, "report", run.Metadata.Name, "-n", "default", "-o", form).stdout)
+			written[form+" report of "+run.Metadata.Name] = []byte(box.must(t, "report", run.Metadata.Name, "-n", "default", "-v", "-o", form).stdout)
 		}
 	}
 	return written

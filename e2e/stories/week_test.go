@@ -109,7 +109,7 @@ func (w *week) outage() {
 			t.Errorf("the cluster was verified at %s, and the outage closed at %s: %s", run.Status.RecoveredAt, end.at, end.text)
 		}
 	}
-	box.run(t, "report", run.Name).says(t, 0, "recovery time", "downtime", "from the first failed probe at "+outage.Since.UTC().Format(time.RFC3339))
+	box.run(t, "report", run.Name, "-v").says(t, 0, "recovery time", "downtime", "from the first failed probe at "+outage.Since.UTC().Format(time.RFC3339))
 }
 
 // paged starts a real Alertmanager for a plan, and returns what that sends on, such as "RefloatOutage firing".

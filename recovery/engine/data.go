@@ -49,3 +49,12 @@ func WithData(state *gitops.Result, request RenderRequest, cluster *ClusterPath)
 	}
 	return part, changes, nil
 }
+
+// volumesOf names the claims and databases of manifests, whether or not the plan restores data.
+func volumesOf(state *gitops.Result) []string {
+	_, names := data.Restores(nil, state.Objects)
+	for i, name := range names {
+		names[i] = state.Private.Scrub(name)
+	}
+	return names
+}

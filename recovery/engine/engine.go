@@ -108,6 +108,8 @@ type Rendered struct {
 	Suspended bool
 	// Drilled are the changes of the drill profile.
 	Drilled []drill.Change
+	// Volumes names the claims and databases of the manifests, also those that a drill omits.
+	Volumes []string
 	// Data is nil unless runs back up and restore data with these manifests.
 	Data *data.Plan
 	// Confidential are texts of the manifests that no message may quote.

@@ -23,7 +23,7 @@ func TestDrillHandsNothingOver(t *testing.T) {
 }
 
 func TestUnprovenHandoverIsReported(t *testing.T) {
-	const want = "the hand-over is not proven: Flux cannot fetch it"
+	const want = "hand-over is not proven: Flux cannot fetch it"
 	r := &report.Report{Verification: &report.Verification{UnprovenHandover: "Flux cannot fetch it"}}
 	var text bytes.Buffer
 	if err := r.WriteText(&text); err != nil || !strings.Contains(text.String(), want) {
@@ -31,5 +31,19 @@ func TestUnprovenHandoverIsReported(t *testing.T) {
 	}
 	if verdict := r.Verification.Verdict(); !strings.Contains(verdict, want) {
 		t.Errorf("the run says %q", verdict)
+	}
+}
+
+func TestVolumesAreKnownWithoutData(t *testing.T) {
+	n := newNight(t)
+	n.own.Commit(map[string]string{"other/claim.yaml": `
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: db, namespace: default}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+`})
+	n.request.StatePaths, n.request.Drill = []string{"other"}, &drill.Options{}
+	if got := n.render().Pack().Summary().Volumes; len(got) != 1 || got[0] != "default/db" {
+		t.Errorf("the volumes are %q", got)
 	}
 }

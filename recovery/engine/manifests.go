@@ -167,6 +167,7 @@ func (e *engine) render(ctx context.Context, snapshot *git.Snapshot, request Ren
 		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: suspended, Makers: expanded.Makers,
 	}
 	r.RebuildDigest = fmt.Sprintf("%x", sha256.Sum256([]byte(expanded.Digest+cluster.liveDigest)))
+	r.Volumes = volumesOf(expanded)
 	r.Replayed = request.Replay != nil
 	if !r.Replayed {
 		r.Logins = expanded.Logins

@@ -25,6 +25,7 @@ func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 		r.History, r.Unread = earlier.History, earlier.Unread
 		r.Checks, r.Data, r.HoldsOverridden = earlier.Checks, earlier.Data, earlier.HoldsOverridden
 		r.Origin, r.CommitTime = earlier.Origin, earlier.CommitTime
+		r.Volumes, r.GitOpsSuspended = earlier.Volumes, earlier.GitOpsSuspended
 	}
 	if s.Loss != nil {
 		r.LossUnknown = s.Loss.Unreadable
@@ -132,6 +133,9 @@ func (r *Report) pinned(run *v1beta1.RecoveryRun) {
 	}
 	if limit := s.Pinned.Plan.Objective.RecoveryTime; limit != nil {
 		r.Objective = &Objective{RecoveryTimeSeconds: limit.Seconds(), Met: recovery.InTime(run)}
+	}
+	if limit := s.Pinned.Plan.Objective.LostWrites; limit != nil {
+		r.LostWritesLimitSeconds = new(limit.Seconds())
 	}
 }
 

@@ -71,14 +71,14 @@ func (r *Report) LostWritesRow() Row {
 	return row
 }
 
-// DataRows have the summary, each backup and each fact. They are limited in number and length, and have no
-// control characters.
+// DataRows have the summary, each backup, each fact, and each volume that was not restored. They are limited in
+// number and length, and have no control characters.
 func (r *Report) DataRows() []Row {
-	d := r.Data
-	if d == nil {
-		return nil
+	d := cmp.Or(r.Data, &data.Record{})
+	var backups, facts, left []Row
+	for _, name := range notRestored(r) {
+		left = append(left, Row{Name: "not restored", Value: name, Rating: Warning})
 	}
-	var backups, facts []Row
 	for _, b := range d.Backups {
 		value := cmp.Or(b.Name, "the newest data") + " of " + b.Source
 		if b.Time != nil {
@@ -95,7 +95,7 @@ func (r *Report) DataRows() []Row {
 			facts = append(facts, Row{Name: "proof", Value: change})
 		}
 	}
-	rows := slices.Concat([]Row{{Name: "data", Value: d.Summary}}, firstRows(backups), firstRows(facts))
+	rows := filled(slices.Concat([]Row{{Name: "data", Value: d.Summary}}, firstRows(backups), firstRows(facts), firstRows(left)))
 	for i, row := range rows {
 		rows[i].Value, rows[i].Note = text.Printable(row.Value, maxDataText), text.Printable(row.Note, maxDataText)
 	}

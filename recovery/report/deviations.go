@@ -22,6 +22,23 @@ type Deviation struct {
 	Examples []string `json:"examples,omitempty"`
 }
 
+// String returns what happened, and the count if there is one.
+func (d Deviation) String() string {
+	if d.Count == 0 {
+		return d.What
+	}
+	return fmt.Sprintf("%s: %d", d.What, d.Count)
+}
+
+// First returns the first examples, at most limit, and then a line that counts the other cases.
+func (d Deviation) First(limit int) []string {
+	first := slices.Clone(d.Examples[:min(limit, len(d.Examples))])
+	if more := d.Count - len(first); more > 0 && len(first) > 0 {
+		first = append(first, fmt.Sprintf("and %d more", more))
+	}
+	return first
+}
+
 const maxExamples = 20
 
 // Notable returns the stored deviations, or computes them for a report without any.
@@ -80,6 +97,8 @@ func (d *deviations) outcome(r *Report) {
 	if r.DataTooOld() {
 		d.add(v1beta1.ReasonDataTooOld, r.DataObjective.Message)
 	}
+	left := notRestored(r)
+	d.count("NotRestored", "volumes were not restored", left, len(left))
 	if r.Simulated {
 		d.add("Simulated", "no container ran in the simulated cluster, so the health of workloads is unknown")
 	}

@@ -14,21 +14,15 @@ import (
 // Part is a category of a run's time.
 type Part string
 
-// The parts. A phase without a part here is its own part, with the phase's name.
+// The parts. Each phase is a part, too, with the name of the phase.
 const (
 	// PartEarlier is the failed attempt that this run continues.
 	PartEarlier Part = "EarlierAttempt"
-	// PartWaiting is the time in the queue, or waiting for the controller, an approval or a slot of a
-	// budget.
-	PartWaiting   Part = "Waiting"
-	PartPreflight Part = "Preflight"
-	PartTeardown  Part = "Teardown"
-	PartProvision Part = "Provision"
-	// PartApply is for requests to the new cluster, PartGates until objects are healthy.
-	PartApply   Part = "Apply"
-	PartGates   Part = "Gates"
-	PartVerify  Part = "Verify"
-	PartCleanup Part = "Cleanup"
+	// PartWaiting is the time in the queue. A step also has it while it waits for the controller or a slot of a budget.
+	PartWaiting Part = "Waiting"
+	// Only the steps of phase Waves have these: PartApply for requests to the new cluster, PartGates until objects are healthy.
+	PartApply Part = "Apply"
+	PartGates Part = "Gates"
 	// PartOther is the time between phases and at the end.
 	PartOther Part = "Other"
 )
@@ -197,22 +191,11 @@ func (w *walk) phase(p Phase, waves []Wave) {
 			w.until(l.to, l.part, p.Name, l.what)
 		}
 	}
-	w.until(end, partOf(p.Name), p.Name, firstLine(p.Message))
+	w.until(end, Part(p.Name), p.Name, firstLine(p.Message))
 }
 
-func partOf(phase v1beta1.Phase) Part {
-	switch phase {
-	case v1beta1.PhaseApproval:
-		return PartWaiting
-	case v1beta1.PhaseProvision, v1beta1.PhaseBootstrap:
-		return PartProvision
-	case v1beta1.PhaseSecrets, v1beta1.PhaseWaves:
-		return PartApply
-	}
-	return Part(phase)
-}
-
-// shares returns the time of each part between two times.
+// shares returns the time of each part between two times. All legs of a phase count for that phase, so that
+// it has the same name and time in every table.
 func shares(legs []leg, from, to time.Time) []Share {
 	var order []Part
 	sums := map[Part]time.Duration{}
@@ -226,10 +209,11 @@ func shares(legs []leg, from, to time.Time) []Share {
 			end = to
 		}
 		if d := end.Sub(begin); d > 0 {
-			if _, known := sums[l.part]; !known {
-				order = append(order, l.part)
+			part := cmp.Or(Part(l.phase), l.part)
+			if _, known := sums[part]; !known {
+				order = append(order, part)
 			}
-			sums[l.part] += d
+			sums[part] += d
 			whole += d
 		}
 	}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"maps"
 	"math"
 	"math/rand/v2"
 	"testing"
@@ -51,24 +52,24 @@ func TestPathOf(t *testing.T) {
 		}
 		return r
 	}
+	// Each phase has its own name and time.
+	phases := map[Part]float64{PartWaiting: 9, PartOther: 1}
+	for _, p := range whole(nil).Phases {
+		phases[Part(p.Name)] = p.Seconds
+	}
+	retried := maps.Clone(phases)
+	retried[PartEarlier] = 91
 	for name, test := range map[string]struct {
 		change func(*Report)
 		want   map[Part]float64
 	}{
-		// Object last: gate 66-79.5, apply 65.5-66. Object slow: gate 57-65, apply 56-57. The rest
-		// is requests.
-		"all": {nil, map[Part]float64{PartWaiting: 19, PartPreflight: 5, PartTeardown: 15, PartProvision: 25, PartApply: 3.5, PartGates: 21.5, PartVerify: 10, PartCleanup: 9, PartOther: 1}},
-		"waited for a budget": {func(r *Report) { r.Phases[2].StoodStillSeconds = 12 },
-			map[Part]float64{PartWaiting: 31, PartPreflight: 5, PartTeardown: 3, PartProvision: 25, PartApply: 3.5, PartGates: 21.5, PartVerify: 10, PartCleanup: 9, PartOther: 1}},
+		"all":                 {nil, phases},
+		"waited for a budget": {func(r *Report) { r.Phases[2].StoodStillSeconds = 12 }, phases},
+		"no waves are known":  {func(r *Report) { r.Waves = nil }, phases},
 		"a retry": {func(r *Report) {
 			r.Retried = &v1beta1.RetriedRun{Name: "first", StartedAt: metav1.NewMicroTime(sec(-100))}
-		}, map[Part]float64{PartEarlier: 91, PartWaiting: 19, PartPreflight: 5, PartTeardown: 15, PartProvision: 25, PartApply: 3.5, PartGates: 21.5, PartVerify: 10, PartCleanup: 9, PartOther: 1}},
-		"no waves are known": {func(r *Report) { r.Waves = nil },
-			map[Part]float64{PartWaiting: 19, PartPreflight: 5, PartTeardown: 15, PartProvision: 25, PartApply: 25, PartVerify: 10, PartCleanup: 9, PartOther: 1}},
-		"an object that never became healthy": {func(r *Report) { r.Waves[1].Objects[0].ReadyAt, r.Waves[1].Objects[0].Status = nil, "Failed" },
-			map[Part]float64{PartWaiting: 19, PartPreflight: 5, PartTeardown: 15, PartProvision: 25, PartApply: 3, PartGates: 22, PartVerify: 10, PartCleanup: 9, PartOther: 1}},
-		"never started":   {func(r *Report) { r.StartedAt, r.Phases, r.Waves = nil, nil, nil }, map[Part]float64{PartWaiting: 109}},
-		"a phase unknown": {func(r *Report) { r.Phases[8].Name = "Switch" }, map[Part]float64{PartWaiting: 19, PartPreflight: 5, PartTeardown: 15, PartProvision: 25, PartApply: 3.5, PartGates: 21.5, PartVerify: 10, "Switch": 9, PartOther: 1}},
+		}, retried},
+		"never started": {func(r *Report) { r.StartedAt, r.Phases, r.Waves = nil, nil, nil }, map[Part]float64{PartWaiting: 109}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := PathOf(whole(test.change))
@@ -78,12 +79,32 @@ func TestPathOf(t *testing.T) {
 			addsUp(t, p)
 		})
 	}
-	if p := PathOf(whole(nil)); len(p.Recovery) == 0 || p.Recovery[0].Part != PartPreflight {
+	if p := PathOf(whole(nil)); len(p.Recovery) == 0 || p.Recovery[0].Part != "Preflight" {
 		t.Errorf("the recovery time begins with the start: %+v", p.Recovery)
+	}
+	// Object last has the gate 66-79.5, and object slow 57-65.
+	if got := stepsOf(PathOf(whole(nil)), PartGates); got != 21.5 {
+		t.Errorf("the gates took %vs", got)
+	}
+	neverHealthy := whole(func(r *Report) { r.Waves[1].Objects[0].ReadyAt, r.Waves[1].Objects[0].Status = nil, "Failed" })
+	if got := stepsOf(PathOf(neverHealthy), PartGates); got != 22 {
+		t.Errorf("with an object that never became healthy, the gates took %vs", got)
+	}
+	if got := stepsOf(PathOf(whole(func(r *Report) { r.Phases[2].StoodStillSeconds = 12 })), PartWaiting); got != 21 {
+		t.Errorf("with a budget, the run waited %vs", got)
 	}
 	if PathOf(&Report{}) != nil {
 		t.Error("a run without times has a path")
 	}
+}
+
+func stepsOf(p *Path, part Part) (seconds float64) {
+	for _, s := range p.Steps {
+		if s.Part == part {
+			seconds += s.Seconds
+		}
+	}
+	return seconds
 }
 
 // addsUp checks that parts and steps add up to the whole.
@@ -145,7 +166,7 @@ func TestStepsAreBounded(t *testing.T) {
 		t.Errorf("%d steps, %d shorter steps", len(p.Steps), p.Shorter)
 	}
 	addsUp(t, p)
-	if got := parts(p); got[PartGates] != 1500 {
+	if got := parts(p); got["Waves"] != 3000 {
 		t.Errorf("parts %v", got)
 	}
 }

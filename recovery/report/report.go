@@ -71,6 +71,14 @@ type Report struct {
 	Phases        []Phase        `json:"phases"`
 	Waves         []Wave         `json:"waves"`
 	Verification  *Verification  `json:"verification,omitempty"`
+	// LostWritesLimitSeconds is the plan's recovery point objective, also if the run did not test it.
+	LostWritesLimitSeconds *float64 `json:"lostWritesLimitSeconds,omitempty"`
+	// Volumes names all claims and databases of the manifests, except for disposable ones.
+	Volumes []string `json:"volumes,omitempty"`
+	// GitOpsSuspended is true if the run kept Flux and Argo CD from acting. For a drill, Drilled says that.
+	GitOpsSuspended bool `json:"gitOpsSuspended,omitempty"`
+	// VerifiedKey is the ID of the key with which this process verified the report. No file can claim that.
+	VerifiedKey string `json:"-"`
 	// Loss is what was, or would have been, lost with the previous cluster.
 	Loss *loss.Preview `json:"loss,omitempty"`
 	// Deleted names the objects on the management cluster that were deleted with the previous cluster.

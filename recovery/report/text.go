@@ -21,8 +21,11 @@ const (
 	slowest = 10
 )
 
-// WriteText writes the report as text for the terminal.
+// WriteText writes the summary and then all details, as text for the terminal.
 func (r *Report) WriteText(w io.Writer) error {
+	if err := SummaryOf(r).WriteText(w); err != nil {
+		return fmt.Errorf("write the report: %w", err)
+	}
 	var b bytes.Buffer
 	r.head(&b)
 	r.phases(&b)
@@ -31,7 +34,7 @@ func (r *Report) WriteText(w io.Writer) error {
 	r.verification(&b)
 	r.loss(&b)
 	r.drilled(&b)
-	for _, note := range r.Notes {
+	for _, note := range FurtherNotes(r) {
 		fmt.Fprintf(&b, "\nnote: %s\n", note)
 	}
 	r.deviations(&b)
@@ -79,7 +82,7 @@ func Printable(text []byte) []byte {
 }
 
 func (r *Report) head(b *bytes.Buffer) {
-	fmt.Fprintf(b, "%s of plan %s/%s: %s\n\n", r.Operation, r.Namespace, r.Plan, cmp.Or(string(r.Outcome), string(r.Result), "not finished"))
+	b.WriteString("\nDetails\n\n")
 	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
 	row := func(name, value string) {
 		if value != "" {
@@ -136,7 +139,7 @@ func (r *Report) path(b *bytes.Buffer) {
 var shownElsewhere = map[string]bool{
 	"Simulated": true, "Retry": true, "OptionalFailed": true, "Missing": true, "Changed": true, "Unhealthy": true,
 	"Exempt": true, "Extra": true, "NotProvable": true, "NotReported": true, "Weak": true, "LossUnknown": true,
-	"Lost": true, "Adopted": true, "ObjectiveMissed": true, "DataTooOld": true, "NotAsBefore": true,
+	"Lost": true, "Adopted": true, "ObjectiveMissed": true, "DataTooOld": true, "NotAsBefore": true, "NotRestored": true,
 }
 
 func (r *Report) deviations(b *bytes.Buffer) {
@@ -144,12 +147,8 @@ func (r *Report) deviations(b *bytes.Buffer) {
 		if shownElsewhere[d.Kind] {
 			continue
 		}
-		line := d.What
-		if d.Count > 0 {
-			line = fmt.Sprintf("%d %s", d.Count, line)
-		}
-		fmt.Fprintf(b, "\n%s\n", line)
-		for _, e := range d.Examples {
+		fmt.Fprintf(b, "\n%s\n", d)
+		for _, e := range d.First(maxExamples) {
 			b.WriteString("  " + e + "\n")
 		}
 	}
@@ -196,8 +195,12 @@ func (r *Report) verification(b *bytes.Buffer) {
 	for _, list := range v.Details.Named() {
 		writeFindings(b, list.Name, list.Findings)
 	}
+	others := 0
 	for _, g := range v.Others {
-		fmt.Fprintf(b, "  %s, not in the repository: %d (%s), for example %s\n", strings.ToLower(g.Class), g.Count, g.Reason, g.Example)
+		others += g.Count
+	}
+	if others > 0 {
+		fmt.Fprintf(b, "  not in the repository, but expected: %s\n", text.Count(others, "object"))
 	}
 }
 
@@ -220,13 +223,15 @@ func (r *Report) loss(b *bytes.Buffer) {
 		if r.NoRestore() {
 			b.WriteString("the run restored no data\n")
 		}
-		r.Loss.WriteText(b)
+		lossOnly := *r.Loss
+		lossOnly.Groups = nil // they count the objects that are not lost
+		lossOnly.WriteText(b)
 	}
 }
 
 // Summary returns the counts in one line.
 func (v *Verification) Summary() string {
-	s := fmt.Sprintf("%d of %d objects match; %d missing, %d changed, %d extra; %d healthy, %d unhealthy, %d not provable",
+	s := fmt.Sprintf("%d of %d objects match; %d missing, %d changed, %d extra; health: %d healthy, %d unhealthy, %d not provable",
 		v.Matched, v.Rendered, v.Missing, v.Changed, v.Extra, v.Healthy, v.Unhealthy, v.NotProvable)
 	s += v.caveats() + counted(v.Exempt, "exemptions used")
 	if v.Thorough {
@@ -241,9 +246,12 @@ func (v *Verification) Summary() string {
 // Verdict is a shorter Summary for a cluster that matches.
 func (v *Verification) Verdict() string {
 	s := fmt.Sprintf("%d of %d objects match", v.Matched, v.Rendered)
-	s += counted(v.Extra, "extra") + counted(v.NotProvable, "not provable") + v.caveats()
+	s += counted(v.Extra, "extra") + v.caveats()
 	if v.StableSeconds > 0 {
 		s += ", stable for " + text.Duration(time.Duration(v.StableSeconds*float64(time.Second)))
+	}
+	if v.NotProvable > 0 {
+		s += fmt.Sprintf("; the health of %d is not provable", v.NotProvable)
 	}
 	if v.UnprovenHandover != "" {
 		s += "; the hand-over is not proven: " + v.UnprovenHandover

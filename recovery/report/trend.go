@@ -2,12 +2,13 @@ package report
 
 import (
 	"cmp"
+	"fmt"
+	"math"
 	"slices"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
 // Past is the summary of a run.
@@ -121,8 +122,6 @@ type Trend struct {
 	P90Seconds *float64 `json:"p90Seconds,omitempty"`
 	// Change compares the last measured run with an earlier one.
 	Change *Shift `json:"change,omitempty"`
-	// Health is absent if the trend is from files.
-	Health *verdict.Health `json:"health,omitempty"`
 }
 
 // Shift compares a run with the last one before it that has the same operation and is also
@@ -161,6 +160,27 @@ func TrendOf(namespace, plan string, runs []Past) *Trend {
 		}
 	}
 	return t
+}
+
+// Sentence says how long recoveries take, and how that changed; empty if none was measured.
+func (t *Trend) Sentence() string {
+	if t.Measured == 0 {
+		return ""
+	}
+	s := fmt.Sprintf("Median %s, p90 %s.", Seconds(*t.P50Seconds), Seconds(*t.P90Seconds))
+	change := t.Change
+	if change == nil || math.Abs(change.Percent) < 1 {
+		return s
+	}
+	direction := "faster"
+	if change.Seconds > 0 {
+		direction = "slower"
+	}
+	s += fmt.Sprintf(" The last run was %s %s than the one before", Seconds(math.Abs(change.Seconds)), direction)
+	if change.Phase != "" {
+		s += ", mostly in phase " + string(change.Phase)
+	}
+	return s + "."
 }
 
 func (p *Past) measured() bool {

@@ -103,7 +103,7 @@ func (c *cluster) assertOperatorsAreDone() {
 	run := c.lastRun().Name
 	must(c.t, json.Unmarshal([]byte(c.Must("report", run, "-o", "json").Stdout), &said))
 	if v := said.Verification; v.Healthy != v.Rendered || v.Extra > 0 {
-		c.t.Errorf("the run has found objects that are extra, or not known to be healthy:\n%s", c.Must("report", run).Stdout)
+		c.t.Errorf("the run has found objects that are extra, or not known to be healthy:\n%s", c.Must("report", run, "-v").Stdout)
 	}
 	for _, name := range operatorNames {
 		// An operator exits if it starts before its CRDs are served.

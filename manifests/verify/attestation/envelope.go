@@ -81,3 +81,12 @@ func parse(envelope []byte) (*dsse.Envelope, error) {
 	}
 	return e, nil
 }
+
+// ClaimedKey returns the ID of the key that an envelope names, or "unknown". It verifies nothing.
+func ClaimedKey(envelope []byte) string {
+	e, err := parse(envelope)
+	if err != nil || e.Signatures[0].KeyID == "" {
+		return "unknown"
+	}
+	return e.Signatures[0].KeyID
+}

@@ -43,6 +43,7 @@ func (e *Env) StoreInterim(ctx context.Context, o recovery.Observation) error {
 		if m, err := rendering.Held(e.Work, o.Run.UID); err == nil {
 			earlier.Notes, earlier.Drilled = m.Notes(), m.Rendered.Drilled
 			earlier.Unread = m.Rendered.Unread
+			earlier.Volumes, earlier.GitOpsSuspended = m.Rendered.Volumes, m.Rendered.Suspended
 			// After a restart, the commit may come from a mirror or the cache, so the origin of the preflight stays.
 			if current.Name == v1beta1.PhasePreflight || earlier.CommitTime == nil {
 				earlier.Origin, earlier.CommitTime = m.Rendered.Origin, new(m.Rendered.CommitTime.UTC())

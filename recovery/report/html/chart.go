@@ -1,9 +1,7 @@
 package html
 
 import (
-	"fmt"
 	"html/template"
-	"math"
 	"strings"
 	"time"
 
@@ -62,7 +60,7 @@ func ChartOf(trend *report.Trend, objective float64, zone *time.Location) *Chart
 		}
 	}
 	date := func(p report.Past) string { return p.FinishedAt.In(zone).Format("Jan 2") }
-	c := &Chart{From: date(runs[0]), To: date(runs[len(runs)-1]), Summary: summaryOf(trend)}
+	c := &Chart{From: date(runs[0]), To: date(runs[len(runs)-1]), Summary: trend.Sentence()}
 	height := func(seconds float64) int { return max(int(seconds/top*plotHeight*0.85), 2) }
 	if objective > 0 {
 		c.ObjectiveY, c.Objective = plotHeight-height(objective), report.Seconds(objective)
@@ -91,20 +89,3 @@ func (c *Chart) HTML() (template.HTML, error) {
 
 // Last returns the newest bar.
 func (c *Chart) Last() chartBar { return c.Bars[len(c.Bars)-1] }
-
-func summaryOf(trend *report.Trend) string {
-	s := fmt.Sprintf("Median %s, p90 %s.", report.Seconds(*trend.P50Seconds), report.Seconds(*trend.P90Seconds))
-	change := trend.Change
-	if change == nil || math.Abs(change.Percent) < 1 {
-		return s
-	}
-	direction := "faster"
-	if change.Seconds > 0 {
-		direction = "slower"
-	}
-	s += fmt.Sprintf(" The last run was %s %s than the one before", report.Seconds(math.Abs(change.Seconds)), direction)
-	if change.Phase != "" {
-		s += ", mostly in phase " + string(change.Phase)
-	}
-	return s + "."
-}

@@ -89,7 +89,7 @@ func ganttOf(r *report.Report, path *report.Path) *gantt {
 	row := g.row("critical path", 0, "")
 	for _, step := range path.Steps {
 		end := step.StartedAt.Add(time.Duration(step.Seconds * float64(time.Second)))
-		title := fmt.Sprintf("%s: %s, %s", partName(step.Part), step.What, report.Seconds(step.Seconds))
+		title := fmt.Sprintf("%s: %s, %s", step.Part, step.What, report.Seconds(step.Seconds))
 		row.Bars = append(row.Bars, s.bar(step.StartedAt, end, partClass(step.Part), title, row))
 	}
 	for _, p := range r.Phases {
@@ -99,7 +99,7 @@ func ganttOf(r *report.Report, path *report.Path) *gantt {
 		}
 		row := g.row(string(p.Name), 0, "")
 		elapsed := report.Seconds(end.Sub(p.StartedAt).Seconds())
-		row.Bars = append(row.Bars, s.bar(p.StartedAt, end, partClass(barPart(p.Name)), fmt.Sprintf("%s: %s", p.Name, elapsed), row))
+		row.Bars = append(row.Bars, s.bar(p.StartedAt, end, partClass(report.Part(p.Name)), fmt.Sprintf("%s: %s", p.Name, elapsed), row))
 		row.Note = &note{X: px(s.x(end) + 5), Y: row.TextY, Label: elapsed}
 		if p.Name == v1beta1.PhaseWaves {
 			g.waves(r.Waves, s)
@@ -121,19 +121,6 @@ func ganttOf(r *report.Report, path *report.Path) *gantt {
 		g.line(s, "recovered", "recovered "+report.Seconds(*r.RecoveryTimeSeconds), recoveredAt, 28)
 	}
 	return g
-}
-
-// barPart returns the part whose color a phase has.
-func barPart(p v1beta1.Phase) report.Part {
-	switch p {
-	case v1beta1.PhaseApproval:
-		return report.PartWaiting
-	case v1beta1.PhaseBootstrap:
-		return report.PartProvision
-	case v1beta1.PhaseSecrets, v1beta1.PhaseWaves:
-		return report.PartApply
-	}
-	return report.Part(p)
 }
 
 // objectiveAt returns the deadline for the recovery; zero without an objective.
@@ -181,7 +168,7 @@ func (g *gantt) wave(label string, w report.Wave, s scale) {
 	}
 	row := g.row(label, 14, "dim")
 	title := fmt.Sprintf("%s: %d objects, %s", label, len(w.Objects), report.Seconds(to.Sub(from).Seconds()))
-	row.Bars = append(row.Bars, s.bar(from, to, "gates", title, row))
+	row.Bars = append(row.Bars, s.bar(from, to, partClass(report.PartGates), title, row))
 	row.Note = &note{X: px(s.x(to) + 5), Y: row.TextY, Label: text.Count(len(w.Objects), "object")}
 }
 

@@ -1,4 +1,4 @@
-// Package html renders a report, or the trend of a plan's reports, as one HTML file without
+// Package html renders a report, or the report of a period, as one HTML file without
 // scripts, images or fonts. Names and messages may come from untrusted repositories and clusters,
 // so the template escapes them.
 package html
@@ -12,7 +12,6 @@ import (
 	"regexp"
 
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -23,8 +22,8 @@ var pageText string
 var style string
 
 var pageFuncs = template.FuncMap{
-	"times": times, "day": verdict.Day, "stamp": text.Timestamp, "seconds": report.Seconds, "clip": clip, "px": px,
-	"partName": partName, "partClass": partClass, "changes": changes,
+	"times": times, "stamp": text.Timestamp, "seconds": report.Seconds, "clip": clip, "px": px,
+	"trend": trendOf, "partClass": partClass, "changes": changes,
 }
 
 var page = template.Must(template.New("page").Funcs(pageFuncs).Parse(pageText))
@@ -60,21 +59,11 @@ func Write(w io.Writer, r *report.Report) error {
 	return fmt.Errorf("the report of run %s is larger than %d bytes as HTML; use -o json", r.Run, MaxBytes)
 }
 
-// WriteTrend writes the health and the recovery times of a plan as a page.
-func WriteTrend(w io.Writer, t *report.Trend) error {
-	name := t.Plan
-	if t.Namespace != "" {
-		name = t.Namespace + "/" + t.Plan
-	}
+// WritePeriod writes the report of a period as a page.
+func WritePeriod(w io.Writer, p *report.Period) error {
 	var b bytes.Buffer
-	err := page.ExecuteTemplate(&b, "plan", struct {
-		Title, Plan string
-		Style       template.CSS
-		Trend       *trendView
-		Health      *verdict.Health
-	}{"Plan " + name, name, Sheet(), trendOf(t), t.Health})
-	if err != nil {
-		return fmt.Errorf("render the trend of plan %s as HTML: %w", name, err)
+	if err := page.ExecuteTemplate(&b, "period", map[string]any{"Title": p.Title, "Style": Sheet(), "P": p}); err != nil {
+		return fmt.Errorf("render the report of the period as HTML: %w", err)
 	}
 	return write(w, b.Bytes())
 }

@@ -56,7 +56,7 @@ func TestPageContent(t *testing.T) {
 		"nightly, for 2026-11-23T09:00", "fair (until", "the trade fair", "2h before the run", "commit signed by ada@example.com",
 		"objective 30m", "recovered 3m36s", "critical path", ">Bootstrap<", "wave 3", "Slowest gates", "1000 objects in 3 waves", "3 attempts",
 		"2 LoadBalancer, 1 CronJob", "shop/bill", "it would send bills",
-		"1000 of 1000", "stable for 15.0s", "the API server did not answer", `cleaned up</span><b class="good">yes`,
+		"1000 of 1000", "stable for 15.0s", "the API server did not answer", `cleaned up</th><td class="good">yes`, "What was not tested", "RTO (recovery time)",
 		"Compared with the last runs", `<rect class="met"`, "Median 2m30s", "compared with run shop-rebuild-6", "most of it in Approval", "Content-Security-Policy",
 	} {
 		if !strings.Contains(page, want) && !strings.Contains(page, strings.ReplaceAll(want, "+", "&#43;")) {
@@ -89,7 +89,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	r.Verification.Details = report.Details{Missing: finding, Changed: finding, Extra: finding, Unhealthy: finding, NotProvable: finding, NotReported: finding, Weak: finding, Exempt: finding}
 	r.Verification.Others = []report.Group{{Class: evil, Reason: evil, Example: evil}}
 	r.Loss, r.LossUnknown = &loss.Preview{Total: 1, Lost: []loss.Item{{What: evil, Class: evil, Reason: evil, Excuse: evil}}}, evil
-	r.Notes, r.Truncated = []string{evil}, evil
+	r.Notes, r.Volumes, r.Truncated = []string{evil}, []string{evil}, evil
 	r.Drilled = []drill.Change{{Object: manifests.ID{Kind: evil, Name: evil}, Origin: evil, Rule: evil, Change: evil, Why: evil}}
 	r.History = []report.Past{{Run: evil, Operation: evil, Result: evil, RecoveryTimeSeconds: &took, Phases: []report.PhaseTime{{Name: evil, Seconds: 9}}}, {Run: evil, Operation: evil, Result: v1beta1.ResultSucceeded, RecoveryTimeSeconds: &took}}
 	r.CriticalPath, r.Deviations = nil, nil
@@ -100,15 +100,17 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	if n := strings.Count(page, "alert(1)"); n < 40 {
 		t.Errorf("the texts are shown %d times only", n)
 	}
-	known := regexp.MustCompile(`^/?(html|head|meta|time|title|style|body|header|h1|h2|h3|p|span|b|code|div|strong|table|tr|th|td|details|summary|svg|line|text|rect|ul|li|br|pre|footer)$`)
+	known := regexp.MustCompile(`^/?(html|head|meta|time|title|style|body|header|h1|h2|h3|p|span|b|code|div|strong|table|tr|th|td|details|summary|svg|line|text|rect|ul|li|br|pre|footer|section)$`)
 	for _, tag := range regexp.MustCompile(`<(/?[a-zA-Z0-9]+)`).FindAllStringSubmatch(page, -1) {
 		if !known.MatchString(tag[1]) {
 			t.Errorf("element %q is not in the template", tag[1])
 		}
 	}
-	var trend bytes.Buffer
-	if err := WriteTrend(&trend, report.TrendOf(evil, evil, r.History)); err != nil || strings.Contains(trend.String(), "<script") {
-		t.Errorf("%v, or the trend has a script", err)
+	var b bytes.Buffer
+	period := &report.Period{Title: evil, Evidence: evil, Problems: []string{evil}}
+	period.Add(r)
+	if err := WritePeriod(&b, period); err != nil || strings.Contains(b.String(), "<script") {
+		t.Errorf("%v, or the report of a period has a script", err)
 	}
 }
 

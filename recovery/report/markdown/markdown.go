@@ -4,7 +4,6 @@ package markdown
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -15,7 +14,7 @@ import (
 )
 
 const (
-	maxText     = 300
+	maxText     = 500
 	maxGates    = 5
 	maxFindings = 10
 	maxExamples = 5
@@ -24,6 +23,7 @@ const (
 // Write writes a report as Markdown.
 func Write(w io.Writer, r *report.Report) error {
 	b := &bytes.Buffer{}
+	summary(b, report.SummaryOf(r))
 	head(b, r)
 	if f := r.Failure; f != nil {
 		fmt.Fprintf(b, "\n**Failed in %s (%s):** %s\n", code(string(f.Phase)), code(f.Reason), code(f.Message))
@@ -31,24 +31,42 @@ func Write(w io.Writer, r *report.Report) error {
 	path(b, r)
 	verification(b, r.Verification)
 	deviations(b, r.Notable())
-	notes(b, r.Notes)
+	notes(b, report.FurtherNotes(r))
 	if _, err := w.Write(b.Bytes()); err != nil {
 		return fmt.Errorf("write the report: %w", err)
 	}
 	return nil
 }
 
-func head(b *bytes.Buffer, r *report.Report) {
-	result := cmp.Or(string(r.Result), "not finished")
-	fmt.Fprintf(b, "## %s of plan %s: %s\n\n", code(string(r.Operation)), code(r.Namespace+"/"+r.Plan), code(result))
-	b.WriteString("| | |\n|---|---|\n")
-	for _, row := range r.Rows() {
+func summary(b *bytes.Buffer, s *report.Summary) {
+	fmt.Fprintf(b, "## %s: %s\n\n%s\n", code(s.Title), code(s.Result.Value), code(s.Scope))
+	if len(s.Objectives) > 0 {
+		table(b, "Objectives", s.Objectives)
+	}
+	for _, section := range s.Sections {
+		table(b, section.Title, section.Rows)
+	}
+	if len(s.Notes) > 0 {
+		b.WriteString("\n### Notes\n")
+	}
+	for _, note := range s.Notes {
+		b.WriteString("\n" + code(note) + "\n")
+	}
+}
+
+func table(b *bytes.Buffer, title string, rows []report.Row) {
+	b.WriteString("\n### " + title + "\n\n| | |\n|---|---|\n")
+	for _, row := range rows {
 		name := row.Name
 		if row.Rating == report.Bad || row.Rating == report.Warning {
 			name = "**" + name + "**"
 		}
 		fmt.Fprintf(b, "| %s | %s |\n", name, code(row.Text()))
 	}
+}
+
+func head(b *bytes.Buffer, r *report.Report) {
+	table(b, "Details", r.Rows())
 	if changed := r.DrilledByRule(); changed != "" {
 		fmt.Fprintf(b, "| changed by the drill | %s |\n", code(changed))
 	}
@@ -59,7 +77,7 @@ func path(b *bytes.Buffer, r *report.Report) {
 	if p == nil {
 		return
 	}
-	b.WriteString("\n### Critical path\n\n| part | time | share |\n|---|--:|--:|\n")
+	b.WriteString("\n### Critical path\n\n| phase | time | share |\n|---|--:|--:|\n")
 	for _, s := range p.Parts {
 		fmt.Fprintf(b, "| %s | %s | %.1f%% |\n", code(string(s.Part)), report.Seconds(s.Seconds), s.Percent)
 	}
@@ -103,12 +121,8 @@ func deviations(b *bytes.Buffer, all []report.Deviation) {
 	}
 	b.WriteString("\n### Deviations\n\n")
 	for _, d := range all {
-		line := "- " + code(d.Kind) + ": "
-		if d.Count > 0 {
-			line += fmt.Sprintf("%d ", d.Count)
-		}
-		b.WriteString(line + code(d.What) + "\n")
-		for _, e := range d.Examples[:min(maxExamples, len(d.Examples))] {
+		b.WriteString("- " + code(d.Kind) + ": " + code(d.String()) + "\n")
+		for _, e := range d.First(maxExamples) {
 			b.WriteString("  - " + code(e) + "\n")
 		}
 	}
@@ -118,7 +132,7 @@ func notes(b *bytes.Buffer, all []string) {
 	if len(all) == 0 {
 		return
 	}
-	b.WriteString("\n### Notes\n\n")
+	b.WriteString("\n### Further notes\n\n")
 	for _, note := range all[:min(maxFindings, len(all))] {
 		b.WriteString("- " + code(note) + "\n")
 	}

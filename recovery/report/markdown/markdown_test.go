@@ -2,7 +2,7 @@ package markdown
 
 import (
 	"bytes"
-	"slices"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -23,12 +23,14 @@ func render(t *testing.T, r *report.Report) string {
 func TestMarkdownContent(t *testing.T) {
 	r := reporttest.Report(10_000)
 	r.CleanedUp = new(false)
-	r.Notes = slices.Repeat([]string{"ApplicationSet argocd/all generates no Applications"}, maxFindings+2)
+	for i := range 2 + maxFindings + 2 { // the summary has two
+		r.Notes = append(r.Notes, fmt.Sprint("note ", i))
+	}
 	text := render(t, r)
 	for _, want := range []string{
-		"## `Rebuild` of plan `fleet/shop`: `Succeeded`", "| requested by | `ada@example.com` |", "| approved by | `grace@example.com at 2026-11-23T09:00:40Z` |",
-		"(objective 30m: met)", "`seen in the weekly review`", "(2h before the run)", "| **cleaned up** | `NO", "| `Gates` |", "| total | 8m4s | 100.0% |", "Slowest gates", "10000 of 10000 objects match", "- `Retried`: 20 `objects needed",
-		"### Notes\n\n- `ApplicationSet argocd/all generates no Applications`\n", "\n- and 2 more\n",
+		"## `Rebuild of plan fleet/shop`: `Succeeded`", "| requested by | `ada@example.com` |", "| approved by | `grace@example.com at 2026-11-23T09:00:40Z` |",
+		"(objective 30m: met)", "`seen in the weekly review`", "(2h before the run)", "| **cleaned up** | `NO", "| `Waves` |", "| total | 8m4s | 100.0% |", "Slowest gates", "10000 of 10000 objects match", "- `Retried`: `objects needed more than one attempt: 20`",
+		"### Notes\n\n`note 0`\n", "\n- and 2 more\n", "  - `and 15 more`\n", "### What was not tested",
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("it does not say %q:\n%s", want, text)

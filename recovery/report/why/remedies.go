@@ -72,7 +72,7 @@ func (by adviser) remedies(run *v1beta1.RecoveryRun) []string {
 	case v1beta1.ReasonLockLost:
 		return fix("do not change the ClusterRecord: it keeps two runs from changing the same cluster")
 	case v1beta1.ReasonInternalError:
-		return []string{"this is a bug in Refloat. Report it with the message above and the output of: " + by.refloat("report", run.Name)}
+		return []string{"this is a bug in Refloat. Report it with the message above and the output of: " + by.refloat("report", run.Name, "-v")}
 	}
 	return by.byPhase(run, f)
 }
@@ -178,13 +178,13 @@ func (by adviser) byPhase(run *v1beta1.RecoveryRun, f *v1beta1.Failure) []string
 		return []string{"see what Cluster API reports: clusterctl describe cluster " + target + " -n " + run.Namespace, by.again(run)}
 	case v1beta1.PhaseSecrets, v1beta1.PhaseWaves:
 		return []string{
-			"see every object and its message: " + by.refloat("report", run.Name),
+			"see every object and its message: " + by.refloat("report", run.Name, "-v"),
 			"fix the repository, or what the object needs",
 			by.again(run),
 		}
 	case v1beta1.PhaseVerify:
 		return []string{
-			"see what differs: " + by.refloat("report", run.Name),
+			"see what differs: " + by.refloat("report", run.Name, "-v"),
 			"fix the repository, or exempt the fields that another controller writes",
 			by.again(run),
 		}
@@ -203,7 +203,7 @@ func (by adviser) advice(run *v1beta1.RecoveryRun, reason string) []string {
 	if phase == v1beta1.PhaseApproval {
 		if run.Spec.Proposal != nil {
 			return []string{
-				"see the evidence for the outage: " + by.refloat("report", run.Name),
+				"see the evidence for the outage: " + by.refloat("report", run.Name, "-v"),
 				"approve it: " + by.refloat("run approve", run.Name),
 				"or reject it: " + by.refloat("run reject", run.Name, "--reason …"),
 			}

@@ -107,7 +107,7 @@ func (by adviser) succeeded(run *v1beta1.RecoveryRun, a Answer) Answer {
 		if recovery.InTime(run) {
 			what = "see what each restored backup lacks: "
 		}
-		a.Do = append(a.Do, what+by.refloat("report", run.Name))
+		a.Do = append(a.Do, what+by.refloat("report", run.Name, "-v"))
 	}
 	for _, note := range []string{recovery.NotAsBefore(run), recovery.PointNote(run), recovery.SuspensionNote(recovery.ScopeOf(run))} {
 		if note != "" {

@@ -92,7 +92,7 @@ it to the plans and runs of one namespace.`,
 	o.store.add(flags)
 	o.ui.add(flags)
 	flags.BoolVar(&o.AllowRemoteBases, "allow-remote-bases", false, "allow remote kustomize bases")
-	flags.BoolVarP(&o.verbose, "verbose", "v", false, "log more")
+	flags.BoolVarP(&o.verbose, "verbose", "v", false, "show details")
 	flags.BoolVar(&o.Partial, "sandbox-partial", false,
 		"for refloat demo: skip charts, sources and images that cannot be read, and give every run the drill profile")
 	flags.BoolVar(&o.Offline, "sandbox-offline", false, "for refloat demo: fetch no charts and other sources")

@@ -40,7 +40,7 @@ run did not succeed; 2 wrong usage, or the file is not an attestation.`,
 		},
 	}
 	cmd.Flags().StringVar(&key, "public-key", "", "file with the public key (PEM)")
-	output.AddFlag(cmd.Flags())
+	output.AddFlagWith(cmd.Flags(), "output format: text, json, yaml, html or markdown", "html", "markdown")
 	return cmd
 }
 
@@ -64,5 +64,10 @@ func openAttestation(ctx context.Context, file, keyFile string) (*report.Report,
 	if err != nil {
 		return nil, cli.UsageError("%w", err)
 	}
-	return report.FromJSON(payload)
+	r, err := report.FromJSON(payload)
+	if err != nil {
+		return nil, err
+	}
+	r.VerifiedKey = key.ID()
+	return r, nil
 }

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
@@ -24,33 +25,33 @@ import (
 )
 
 type reportOptions struct {
-	format     cli.Format
-	files      []string
-	dir, since string
-	selector   string
-	trend, all bool
-	store      cli.StoreFlags
+	format           cli.Format
+	file, dir        string
+	since, operation string
+	selector         string
+	all, verbose     bool
+	store            cli.StoreFlags
 }
 
 // NewReportCommand returns refloat report.
 func NewReportCommand(env cli.Env) *cobra.Command {
 	o := reportOptions{}
 	cmd := &cobra.Command{
-		Use:   "report RUN|PLAN | -l SELECTOR | --trend PLAN | --since DATE [PLAN]",
-		Short: "Show the reports of runs or the recovery times of a plan",
-		Long: `Print the report of a run: who requested it, its result, how long each phase took, and how the
-live cluster compared with Git. For a plan, it prints the report of the last finished run.
-With -l, it prints one report for the newest run of each plan with these labels.
+		Use:   "report RUN|PLAN | -l SELECTOR | --since DATE [PLAN]",
+		Short: "Show the report of a run or of a period",
+		Long: `Print the report of a run: its result, RTO and RPO, what was not tested, who requested and
+approved it, and its signature. -v adds the details. For a plan, it prints the report of the last
+finished run. With -l, it prints one report for the newest run of each plan with these labels.
 
---trend PLAN shows the recovery times of a plan and which phase changed most. With -o html, json or
-yaml, it also shows whether the cluster can be rebuilt, what expires, and how that changed.
-
---filename reads reports from JSON files instead of the management cluster.
-
---since DATE lists the reports in the store, of one plan or of all plans in the namespace. It needs
-the store and its key, but no management cluster. It checks the signature of each report and its
-link to the one before. With -o json or yaml, it prints the full reports.
+--since DATE lists the runs of a period, with missed objectives and the trend of the recovery
+times. With the store and its key, it needs no management cluster, and checks the signature of each
+report and its link to the one before. With -o json or yaml, it prints the full reports.
 Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown.`,
+		Example: `  # The last run of plan shop, as a page to print
+  refloat report shop -o html >report.html
+
+  # All drills of a year
+  refloat report --since 2026-01-01 --operation drill`,
 		Args: o.check,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			name := optionalName(args)
@@ -59,73 +60,57 @@ Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown
 				return reportSelected(cmd.Context(), env, &o)
 			case o.since != "":
 				return reportSince(cmd.Context(), env, &o, name)
-			case o.trend:
-				return reportTrend(cmd.Context(), env, &o, name)
 			}
 			return reportRun(cmd.Context(), env, &o, name)
 		},
 	}
 	flags := cmd.Flags()
-	o.format.AddFlagWith(flags, "output format: text, json, yaml, html, markdown or junit; of a trend text, json, yaml or html",
-		"html", "markdown", "junit")
-	flags.StringArrayVarP(&o.files, "filename", "f", nil, "read the report from this JSON file (repeatable with --trend)")
+	o.format.AddFlagWith(flags, "output format: text, json, yaml, html, markdown or junit", "html", "markdown", "junit")
+	flags.StringVarP(&o.file, "filename", "f", "", "read the report from this JSON file")
 	flags.StringVar(&o.dir, "report-dir", "", "also write the report in every format, and its attestation, to this directory")
 	flags.StringVarP(&o.selector, "selector", "l", "", "select plans by label instead of by name, e.g. region=eu")
-	flags.BoolVar(&o.trend, "trend", false, "show the recovery times of a plan's runs")
-	flags.StringVar(&o.since, "since", "", "list the reports in the store since this date (UTC) or time, such as 2026-03-01")
+	flags.StringVar(&o.since, "since", "", "report on the runs since this date (UTC) or time, such as 2026-03-01")
+	flags.StringVar(&o.operation, "operation", "", "with --since, only this operation: "+strings.Join(reportedOperations, ", "))
 	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "with --since, list all namespaces")
+	flags.BoolVarP(&o.verbose, "verbose", "v", false, "show details")
 	o.store.Add(flags)
 	return cmd
 }
 
 // check checks the combination of arguments and flags.
 func (o *reportOptions) check(cmd *cobra.Command, args []string) error {
-	several := o.trend || o.since != ""
 	switch {
+	case o.since == "" && (o.all || o.operation != "" || o.store != cli.StoreFlags{}):
+		return cli.UsageError("--all-namespaces, --operation, --store and --store-key require --since")
 	case o.selector != "":
 		return o.bySelector(args)
-	case several && o.dir != "":
-		return cli.UsageError("--report-dir is for the report of one run")
-	case several && (o.format == "markdown" || o.format == "junit"), o.since != "" && o.format == "html":
-		return cli.UsageError("-o %s is for the report of one run", o.format)
 	case o.since != "":
-		return o.fromStore(args)
-	case o.all || o.store != cli.StoreFlags{}:
-		return cli.UsageError("--all-namespaces, --store and --store-key require --since")
+		return o.ofPeriod(args)
+	case o.file != "" && len(args) > 0:
+		return cli.UsageError("give a name or --filename, not both")
+	case o.file == "" && len(args) != 1:
+		return cli.UsageError("%s needs exactly one argument: %s", cmd.CommandPath(), whichRunOrPlan)
 	}
-	return o.source(cmd, args)
+	return nil
 }
 
 // bySelector checks what may go with --selector.
 func (o *reportOptions) bySelector(args []string) error {
-	if len(args)+len(o.files) > 0 || o.trend || o.all || o.since != "" || !slices.Contains([]cli.Format{"", "json", "yaml"}, o.format) {
+	if len(args) > 0 || o.file != "" || o.since != "" || !slices.Contains([]cli.Format{"", "json", "yaml"}, o.format) {
 		return cli.UsageError("-l can be combined only with -o json or yaml, and with --report-dir for the other formats")
 	}
 	return nil
 }
 
-// fromStore checks what may go with --since.
-func (o *reportOptions) fromStore(args []string) error {
+// ofPeriod checks what may go with --since.
+func (o *reportOptions) ofPeriod(args []string) error {
 	switch {
-	case o.trend || len(o.files) > 0:
-		return cli.UsageError("--since reads the store, so it cannot be used with --trend or --filename")
+	case o.dir != "" || o.file != "":
+		return cli.UsageError("--report-dir and --filename are for the report of one run")
+	case o.format == "markdown" || o.format == "junit":
+		return cli.UsageError("-o %s is for the report of one run", o.format)
 	case len(args) > 1 || len(args) == 1 && o.all:
 		return cli.UsageError("--since takes the name of one plan, or --all-namespaces, or neither")
-	}
-	return nil
-}
-
-// source checks that the reports come either from the management cluster or from files.
-func (o *reportOptions) source(cmd *cobra.Command, args []string) error {
-	switch {
-	case len(o.files) > 0 && len(args) > 0:
-		return cli.UsageError("give a name or --filename, not both")
-	case len(o.files) > 1 && !o.trend:
-		return cli.UsageError("%s takes one --filename; several need --trend", cmd.CommandPath())
-	case len(o.files) == 0 && len(args) != 1 && o.trend:
-		return cli.UsageError("give a plan name or --filename. List plans: refloat get plans")
-	case len(o.files) == 0 && len(args) != 1:
-		return cli.UsageError("%s needs exactly one argument: %s", cmd.CommandPath(), whichRunOrPlan)
 	}
 	return nil
 }
@@ -161,12 +146,19 @@ func reportRun(ctx context.Context, env cli.Env, o *reportOptions, name string) 
 		}
 		env.SayEach("written: %s", files)
 	}
-	return printReport(env.Out, o.format, r)
+	if o.format != "" || o.verbose {
+		return printReport(env.Out, o.format, r)
+	}
+	if err := report.SummaryOf(r).WriteText(env.Out); err != nil {
+		return err
+	}
+	env.Print("\nAdd -v for the details.")
+	return nil
 }
 
 func (o *reportOptions) load(ctx context.Context, env cli.Env, name string) (*report.Report, error) {
-	if len(o.files) > 0 {
-		return readReport(o.files[0])
+	if o.file != "" {
+		return cli.ParseFile("--filename", o.file, report.MaxBytes, report.FromJSON)
 	}
 	c, namespace, err := env.Connect()
 	if err != nil {
@@ -242,9 +234,4 @@ func WriteForms(r *report.Report, dir string) ([]string, error) {
 		files = append(files, file)
 	}
 	return files, nil
-}
-
-// readReport reads the report in a file of --filename.
-func readReport(file string) (*report.Report, error) {
-	return cli.ParseFile("--filename", file, report.MaxBytes, report.FromJSON)
 }

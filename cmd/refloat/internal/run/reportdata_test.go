@@ -44,10 +44,12 @@ func shownRun(t *testing.T, objective v1beta1.Objective, d *data.Record) map[str
 		stored.SetData(*d)
 	}
 	r := report.Build(run, stored)
+	period := &report.Period{}
+	period.Add(r)
 	shown := map[string]string{"why": fmt.Sprint(why.Explain(run, time.Time{}, "")), "exit": fmt.Sprint(Outcome(run) != nil)}
 	for name, write := range map[string]func(io.Writer) error{
 		"text":     r.WriteText,
-		"trend":    report.TrendOf("", "", []report.Past{r.Past()}).WriteText,
+		"period":   period.WriteText,
 		"json":     func(w io.Writer) error { return json.NewEncoder(w).Encode(r) },
 		"html":     func(w io.Writer) error { return html.Write(w, r) },
 		"markdown": func(w io.Writer) error { return markdown.Write(w, r) },
@@ -83,14 +85,14 @@ func TestOldDataIsNoSlowRecovery(t *testing.T) {
 		wantShown(t, shown, "json html markdown junit", "DataTooOld")
 		wantShown(t, shown, "text", "lost writes 1h (objective 1m: missed)", "!1h: missed", "!restored no data")
 		wantShown(t, shown, "follow", "data: restored 1 volume, contents not checked", ", lost writes 1h (objective 1m missed)", "!1h missed")
-		wantShown(t, shown, "trend", "9.0s, lost writes 1h (data too old)", "!missed")
+		wantShown(t, shown, "period", " 1h Succeeded, missed RPO", "!missed RTO")
 		wantShown(t, shown, "why", "lost the writes of 1h", "!where the time went")
 		wantShown(t, shown, "exit", "true")
 	}
 }
 
 func TestUnknownLossIsNotZero(t *testing.T) {
-	forms := "text html markdown junit follow trend"
+	forms := "text html markdown junit follow"
 	wantShown(t, shownRun(t, v1beta1.Objective{}, dataThatLost(nil)), forms, "lost writes unknown", "!lost writes 0")
 	wantShown(t, shownRun(t, v1beta1.Objective{}, dataThatLost(&metav1.Duration{})), forms, "lost writes 0s", "!lost writes unknown")
 	none := shownRun(t, v1beta1.Objective{}, nil)

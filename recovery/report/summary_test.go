@@ -1,0 +1,161 @@
+package report
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/manifests/loss"
+	"github.com/refloat-dev/refloat/recovery/data"
+)
+
+// silentDrill returns the report of a drill of a database on a claim, whose plan has no spec.data.
+func silentDrill() *Report {
+	return Build(finishedRun(), &Report{
+		Volumes:      []string{"orders/db"},
+		Verification: &Verification{Rendered: 3, Matched: 3, Healthy: 2, NotProvable: 1, Details: Details{NotProvable: []Finding{{ID: "Job a/b"}}}},
+		Drilled: []drill.Change{
+			{Object: manifests.ID{Kind: "GitRepository", Name: "flux-system"}, Rule: "GitOps", Change: "is suspended"},
+			{Object: manifests.ID{Kind: "CronJob", Namespace: "orders", Name: "bill"}, Rule: "CronJob", Change: "is suspended"},
+			{Object: manifests.ID{Kind: "NetworkPolicy", Name: "egress"}, Rule: "Guard", Change: "is added"},
+		},
+	})
+}
+
+// wantSummary checks the text of the summary, without its line breaks. A part that starts with "!" must be missing.
+func wantSummary(t *testing.T, r *Report, parts ...string) {
+	t.Helper()
+	var b strings.Builder
+	if err := SummaryOf(r).WriteText(&b); err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.SplitSeq(b.String(), "\n") {
+		if len(line) > columns {
+			t.Errorf("this line is too long: %s", line)
+		}
+	}
+	for _, part := range parts {
+		if want, missing := strings.CutPrefix(part, "!"); strings.Contains(strings.Join(strings.Fields(b.String()), " "), want) == missing {
+			t.Errorf("want %q in:\n%s", part, &b)
+		}
+	}
+}
+
+func TestDrillSaysThatNoDataWasRestored(t *testing.T) {
+	r := silentDrill()
+	wantSummary(t, r,
+		"Drill of plan fleet/dev: Succeeded, missed RTO", "temporary copy", "run dev-drill-1",
+		"RTO (recovery time) 1m10s (objective 1m: missed)", "RPO (lost data) not measured (no objective)",
+		"What was not tested data No data was restored. 1 volume started empty: orders/db.",
+		"The nodes were simulated", "No check tested", "The health of 1 object could not be proven: Job a/b.",
+		"suspended and never reached Git", "1 change: CronJob orders/bill is suspended.",
+		"No approval was requested.", "This report is not signed.", "!critical path", "!digest")
+	if !slices.ContainsFunc(r.Deviations, func(d Deviation) bool { return d.Kind == "NotRestored" && d.Count == 1 }) {
+		t.Errorf("the deviations are %+v", r.Deviations)
+	}
+}
+
+func TestSummary(t *testing.T) {
+	const envelope = `{"payloadType": "application/vnd.refloat.report+json", "payload": "e30=", "signatures": [{"keyid": "abc"}]}`
+	for name, test := range map[string]struct {
+		change func(*Report)
+		want   []string
+	}{
+		"a partial restore": {func(r *Report) {
+			r.Volumes = []string{"database orders/db", "orders/db", "orders/files", "orders/logs"}
+			r.Data = &data.Record{Restored: true, Backups: []data.Backup{{Volumes: []string{"orders/db", "orders/files"}}}}
+		}, []string{"2 volumes started empty: orders/db, orders/logs.", "were not checked", "RPO (lost data) unknown", "!No data was restored"}},
+		"a backup that was not restored": {func(r *Report) {
+			r.Data = &data.Record{Backups: []data.Backup{{Volumes: []string{"orders/db"}}}}
+		}, []string{"1 volume started empty"}},
+		"many volumes": {func(r *Report) { r.Volumes = slices.Repeat([]string{"a/b"}, 40) }, []string{"40 volumes", "a/b, and 35 more."}},
+		"a rebuild":    {func(r *Report) { r.Operation = v1beta1.OperationRebuild }, []string{"1 volume got no data from a backup", "!started empty"}},
+		"a teardown":   {func(r *Report) { r.Operation, r.RecoveryTimeSeconds = v1beta1.OperationTeardown, nil }, []string{"!RTO", "!not tested"}},
+		"an objective for data": {func(r *Report) { r.LostWritesLimitSeconds = new(3600.0) },
+			[]string{"not measured (objective 1h: not tested)"}},
+		"refused": {func(r *Report) {
+			r.Result, r.Failure = v1beta1.ResultFailed, &v1beta1.Failure{Phase: v1beta1.PhaseApproval, Reason: "TimedOut", Message: "too late"}
+			r.RecoveryTimeSeconds, r.Verification, r.Approval = nil, nil, &Approval{}
+		}, []string{": Refused", "too late", "RTO (recovery time) not measured (objective 1m)", "verified no cluster", "but not given"}},
+		"missed":          {func(r *Report) { r.Outcome = v1beta1.DrillMissed }, []string{"fleet/dev: Missed RTO", "!Succeeded"}},
+		"after an attack": {func(r *Report) { r.Exposure = &Exposure{Secrets: []ExposedSecret{{}}} }, []string{"1 Secret to rotate"}},
+		"from a point":    {func(r *Report) { r.Drilled, r.GitOpsSuspended = nil, true }, []string{"never reached Git"}},
+		"approved": {func(r *Report) { r.RequestedBy, r.Approval = "ada", &Approval{By: "grace", At: &t0, Reason: "seen"} },
+			[]string{"requested by ada (monthly)", "approved by grace at 2026-11-23T09:00:00Z (seen)"}},
+		"signed":   {func(r *Report) { r.Attestation = []byte(envelope) }, []string{"Signed with key abc. The signature was not verified"}},
+		"verified": {func(r *Report) { r.VerifiedKey = "abc" }, []string{"Signed with key abc. The signature was verified."}},
+		"notes":    {func(r *Report) { r.Notes = []string{"a", "b", "c", "d", "e"} }, []string{"- b - The details have 3 more notes."}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := silentDrill()
+			test.change(r)
+			wantSummary(t, r, test.want...)
+		})
+	}
+}
+
+func TestNoFileIsVerified(t *testing.T) {
+	r, err := FromJSON([]byte(`{"run": "a", "VerifiedKey": "abc", "-": "abc"}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantSummary(t, r, "This report is not signed.")
+}
+
+func TestDetailsRepeatNoNoteAndListOnlyLosses(t *testing.T) {
+	r := silentDrill()
+	r.Notes = []string{"note one", "note two", "note three", "note four"}
+	r.Loss = &loss.Preview{Groups: []loss.Group{{Class: "Kubernetes", Reason: "managed by the API server", Count: 177}}}
+	r.Verification.Others = []Group{{Reason: "managed by the API server", Count: 177}, {Count: 3}}
+	var b strings.Builder
+	if err := r.WriteText(&b); err != nil {
+		t.Fatal(err)
+	}
+	for part, want := range map[string]int{"note one": 1, "note four": 1, "managed by the API server": 0, "but expected: 180 objects": 1} {
+		if got := strings.Count(b.String(), part); got != want {
+			t.Errorf("%q is there %d times, want %d:\n%s", part, got, want, &b)
+		}
+	}
+}
+
+func TestCutListSaysSo(t *testing.T) {
+	d := Deviation{Count: 6, Examples: []string{"a", "b", "c", "d", "e", "f"}}
+	if got := strings.Join(d.First(5), " "); got != "a b c d e and 1 more" {
+		t.Error(got)
+	}
+}
+
+func TestPeriod(t *testing.T) {
+	late, inTime, failed, rebuild := silentDrill(), silentDrill(), silentDrill(), silentDrill()
+	inTime.Run, inTime.FinishedAt, inTime.RecoveryTimeSeconds, inTime.Objective.Met = "earlier", &t0, new(35.0), true
+	failed.Result, failed.RecoveryTimeSeconds = v1beta1.ResultFailed, nil
+	rebuild.Operation = v1beta1.OperationRebuild
+	var p Period
+	for _, r := range []*Report{late, rebuild, inTime, failed} {
+		p.Add(r)
+	}
+	var b strings.Builder
+	if err := p.WriteText(&b); err != nil {
+		t.Fatal(err)
+	}
+	const want = `Drill of plan fleet/dev, on simulated nodes
+FINISHED    RUN          RTO            RPO           RESULT
+2026-11-23  earlier      35.0s of 1m    not measured  Succeeded
+2026-11-23  dev-drill-1  1m10s of 1m    not measured  Succeeded, missed RTO
+2026-11-23  dev-drill-1  not recovered  not measured  Failed
+Median 35.0s, p90 1m10s. The last run was 35.0s slower than the one before.
+
+Rebuild of plan fleet/dev, on simulated nodes
+FINISHED    RUN          RTO          RPO           RESULT
+2026-11-23  dev-drill-1  1m10s of 1m  not measured  Succeeded, missed RTO
+Median 1m10s, p90 1m10s.
+
+4 runs: 1 succeeded, 2 missed an objective, 1 failed.
+`
+	if b.String() != want {
+		t.Errorf("got:\n%s", &b)
+	}
+}
