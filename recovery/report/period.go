@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"text/tabwriter"
+	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -107,7 +108,8 @@ func (p *Period) WriteText(w io.Writer) error {
 			if e.ObjectiveSeconds > 0 && e.RecoveryTimeSeconds != nil {
 				rto += " of " + Seconds(e.ObjectiveSeconds)
 			}
-			fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", e.FinishedAt.UTC().Format("2006-01-02"), e.Run, rto, cmp.Or(e.RPO.Value, "-"), e.Verdict.Value)
+			day := e.FinishedAt.UTC().Format(time.DateOnly)
+			fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", day, e.Run, rto, cmp.Or(e.RPO.Value, "-"), e.Verdict.Value)
 		}
 		_ = table.Flush() // a bytes.Buffer never fails
 		if trend := series.Trend.Sentence(); trend != "" {

@@ -24,8 +24,8 @@ func Crowded() *report.Report {
 	r.Data, r.LossUnknown = &data.Record{Summary: prose, Restored: true}, prose
 	r.Exposure = &report.Exposure{Since: T0}
 	r.DownSince, r.DowntimeSeconds = r.RequestedAt, r.RecoveryTimeSeconds
-	r.Attestation = fmt.Appendf(nil, `{"payloadType": "application/vnd.refloat.report+json", "payload": "e30=", "signatures": [{"keyid": %q}]}`,
-		strings.Repeat("d0", 100))
+	const envelope = `{"payloadType": "application/vnd.refloat.report+json", "payload": "e30=", "signatures": [{"keyid": %q}]}`
+	r.Attestation = fmt.Appendf(nil, envelope, strings.Repeat("d0", 100))
 	r.Checks, r.Unread = []report.CheckResult{{Name: "front", Outcome: report.CheckPassed}}, []manifests.Problem{{}}
 	r.Verification.NotProvable, r.Verification.UnprovenHandover = many, prose
 	for i := range many {
