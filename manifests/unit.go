@@ -1,6 +1,9 @@
 package manifests
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Unit is a part of the repository that is rendered on its own: a state path, or the source of
 // a Flux or Argo CD object. Object.Origin contains the unit that rendered the object.
@@ -51,6 +54,15 @@ type Dependency struct {
 	Unit string `json:"unit"`
 	// Reason completes the phrase "after <unit>", for example "spec.dependsOn".
 	Reason string `json:"reason"`
+}
+
+// ReasonIn returns the reason for use outside of the unit that has the dependency. If it is only a field, it gets
+// the name of that unit.
+func (d Dependency) ReasonIn(unit string) string {
+	if strings.Contains(d.Reason, " ") {
+		return d.Reason
+	}
+	return d.Reason + " of " + unit
 }
 
 // Readiness defines when a unit is ready. All its objects must have been accepted in any case.

@@ -96,7 +96,7 @@ func ownership(t *testing.T, s *story) {
 	})
 
 	box.must(t, "verify", name)
-	for _, args := range [][]string{{"check", name, "--now"}, {"loss", name}, {"plan", name}} {
+	for _, args := range [][]string{{"check", name, "--now"}, {"loss", name, "-v"}, {"plan", name, "-v"}} {
 		box.run(t, args...).says(t, 0, ownedObjects...)
 	}
 }

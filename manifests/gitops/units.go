@@ -106,7 +106,7 @@ func inherit(p *planned, byName map[string]*planned, done map[string]bool) {
 		if dep.Unit == p.Name || slices.ContainsFunc(p.After, func(has manifests.Dependency) bool { return has.Unit == dep.Unit }) {
 			continue
 		}
-		p.After = append(p.After, manifests.Dependency{Unit: dep.Unit, Reason: dep.Reason + " of " + parent.Name + ", which declares it"})
+		p.After = append(p.After, manifests.Dependency{Unit: dep.Unit, Reason: dep.ReasonIn(parent.Name)})
 	}
 }
 

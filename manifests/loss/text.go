@@ -9,7 +9,7 @@ import (
 	words "github.com/refloat-dev/refloat/internal/text"
 )
 
-// WriteText writes the preview as text, with the lost items first.
+// WriteText writes the lost items, the risks and the notes.
 func (p *Preview) WriteText(b *bytes.Buffer) {
 	for _, i := range p.Lost {
 		word := map[What]string{Object: "lost", Fields: "changed", Data: "data"}[i.What]
@@ -28,23 +28,31 @@ func (p *Preview) WriteText(b *bytes.Buffer) {
 			b.WriteString("            " + i.Excuse + "\n")
 		}
 	}
-	for _, i := range p.Volumes {
-		fmt.Fprintf(b, "%-8s  the data of %s: %s%s\n", strings.ToLower(string(i.Class)), i.ID, i.Reason, i.Volume.text())
-	}
 	if p.LeftOut > 0 {
 		fmt.Fprintf(b, "and %d more, not shown\n", p.LeftOut)
-	}
-	for _, g := range p.Groups {
-		if g.Class != Lost {
-			className := strings.Replace(strings.ToLower(string(g.Class)), "ingit", "in Git", 1)
-			fmt.Fprintf(b, "%-8s  %d: %s, for example %s\n", className, g.Count, g.Reason, g.Example)
-		}
 	}
 	for _, risk := range p.Risks {
 		b.WriteString("warning: " + risk + "\n")
 	}
 	for _, note := range p.Notes {
 		b.WriteString("note: " + note + "\n")
+	}
+}
+
+// WriteVolumes prints where the data of each volume is that is not lost.
+func (p *Preview) WriteVolumes(b *bytes.Buffer) {
+	for _, i := range p.Volumes {
+		fmt.Fprintf(b, "%-8s  the data of %s: %s%s\n", strings.ToLower(string(i.Class)), i.ID, i.Reason, i.Volume.text())
+	}
+}
+
+// WriteGroups prints why the other objects are not lost.
+func (p *Preview) WriteGroups(b *bytes.Buffer) {
+	for _, g := range p.Groups {
+		if g.Class != Lost {
+			className := strings.Replace(strings.ToLower(string(g.Class)), "ingit", "in Git", 1)
+			fmt.Fprintf(b, "%-8s  %d: %s, for example %s\n", className, g.Count, g.Reason, g.Example)
+		}
 	}
 }
 

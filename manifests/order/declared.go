@@ -242,7 +242,7 @@ func (o *declaredOrder) begin(u manifests.Unit, objects []int, done map[string]i
 	if len(u.After) == 0 {
 		return -1
 	}
-	start, reason := done[u.After[0].Unit], u.After[0].Reason+" of "+u.Name
+	start, reason := done[u.After[0].Unit], u.After[0].ReasonIn(u.Name)
 	if len(u.After) > 1 {
 		start, reason = o.graph.barrier("dependencies of "+u.Name), "part of "+u.Name
 		for _, d := range u.After {

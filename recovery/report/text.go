@@ -223,9 +223,8 @@ func (r *Report) loss(b *bytes.Buffer) {
 		if r.NoRestore() {
 			b.WriteString("the run restored no data\n")
 		}
-		lossOnly := *r.Loss
-		lossOnly.Groups = nil // they count the objects that are not lost
-		lossOnly.WriteText(b)
+		r.Loss.WriteText(b)
+		r.Loss.WriteVolumes(b)
 	}
 }
 

@@ -121,8 +121,9 @@ func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
 		return false
 	}
 	if e.Repository.OnServer() {
-		r.warnf("GitRepository %s/%s (%s) is treated as this repository, although its URL is different",
-			o.GetNamespace(), o.GetName(), redact.URL(spec.URL))
+		// It does not name the definition, so that all which use this source share one warning.
+		r.warnings = append(r.warnings, manifests.Warningf("GitRepository %s/%s (%s) is treated as this repository, although its URL is different",
+			o.GetNamespace(), o.GetName(), redact.URL(spec.URL)))
 	}
 	return true
 }

@@ -26,7 +26,7 @@ const widest = 72
 // dependencies. Many dependencies of one kind with the same reason are shortened.
 func Write(w io.Writer, v order.View) error {
 	p := printer{w: bufio.NewWriter(w)}
-	p.legend(v)
+	p.line("%s. Each object is applied after the objects listed below it.\n", total(v))
 	p.units(v)
 	for _, wave := range v.Waves {
 		p.wave(wave)
@@ -34,13 +34,51 @@ func Write(w io.Writer, v order.View) error {
 	for _, b := range v.Barriers {
 		p.barrier(b)
 	}
+	p.warnings(v)
+	return p.w.Flush()
+}
+
+// Brief prints one line for each wave, with the kinds of its objects.
+func Brief(w io.Writer, v order.View) error {
+	p := printer{w: bufio.NewWriter(w)}
+	for _, wave := range v.Waves {
+		p.line("%s", waveLine(wave))
+	}
+	for _, u := range v.Units {
+		if u.Input.Name != "" {
+			p.line("%s is left to Flux (needs %s)", u.Name, name(u.Input))
+		}
+	}
+	if len(v.LeftOut) > 0 {
+		p.line("Not applied: %s", words.Count(len(v.LeftOut), "object"))
+	}
+	p.warnings(v)
+	p.line("%s. For each object and what it waits for, add -v.", total(v))
+	return p.w.Flush()
+}
+
+// waveLine names as many kinds of a wave as fit in a line.
+func waveLine(w order.WaveView) (line string) {
+	var kinds []string
+	for _, same := range words.Group(w.Objects, func(o order.ObjectView) string { return o.Kind }) {
+		kinds = append(kinds, fmt.Sprintf("%s (%d)", same[0].Kind, len(same)))
+	}
+	for shown := len(kinds); shown > 0; shown-- {
+		line = fmt.Sprintf("Wave %-2d  %s", w.Number, words.List(kinds, shown, ", "))
+		if len(line) <= words.Columns {
+			break
+		}
+	}
+	return line
+}
+
+func (p *printer) warnings(v order.View) {
 	if len(v.Warnings) > 0 {
 		p.line("Warnings")
 		for _, text := range v.Warnings {
 			p.line("  - %s", text)
 		}
 	}
-	return p.w.Flush()
 }
 
 type printer struct {
@@ -54,14 +92,12 @@ func (p *printer) line(format string, args ...any) {
 	_, _ = p.w.WriteString(strings.TrimRight(s, " ") + "\n")
 }
 
-func (p *printer) legend(v order.View) {
-	total := 0
+func total(v order.View) string {
+	objects := 0
 	for _, w := range v.Waves {
-		total += len(w.Objects)
+		objects += len(w.Objects)
 	}
-	p.line("%s in %s. Each object is applied after the objects listed below it.",
-		words.Count(total, "object"), words.Count(len(v.Waves), "wave"))
-	p.line("")
+	return words.Count(objects, "object") + " in " + words.Count(len(v.Waves), "wave")
 }
 
 // units prints the units if some are declared by objects or have dependencies.

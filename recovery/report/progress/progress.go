@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -60,43 +61,62 @@ func Current(run *v1beta1.RecoveryRun) string {
 	return strings.TrimRight(fmt.Sprintf("◎ %-10s %7s  %s", p.Name, "", strings.Join(parts, "; ")), " ")
 }
 
-// Outcome returns the line for the result of a finished run.
-func Outcome(run *v1beta1.RecoveryRun) string {
+// Outcome returns the lines for the result of a finished run. The last one is the answer, and fits in 80 columns.
+func Outcome(run *v1beta1.RecoveryRun) []string {
+	operation := strings.ToLower(string(run.Spec.Operation))
 	succeeded := run.Condition(v1beta1.ConditionSucceeded)
-	if succeeded == nil || succeeded.Status != "True" {
-		message := "no reason was recorded"
-		if succeeded != nil {
-			message = succeeded.Message
-		}
-		how := "failed"
-		if recovery.OutcomeOf(run) == v1beta1.DrillInterrupted {
-			how = "interrupted"
-		}
-		if f := run.Status.Failure; f != nil && shownInPhase(run, f) {
-			message = fmt.Sprintf("%s in %s. Details: refloat why %s -n %s", f.Reason, f.Phase, run.Name, run.Namespace)
-		}
-		return fmt.Sprintf("✗ %s %s: %s", strings.ToLower(string(run.Spec.Operation)), how, message)
+	if succeeded != nil && succeeded.Status == "True" {
+		return success(run, "✔ "+operation+" succeeded")
 	}
-	line := fmt.Sprintf("✔ %s succeeded", strings.ToLower(string(run.Spec.Operation)))
+	answer := "✗ " + operation + " failed"
+	if recovery.OutcomeOf(run) == v1beta1.DrillInterrupted {
+		answer = "✗ " + operation + " interrupted"
+	}
+	if f := run.Status.Failure; f != nil && shownInPhase(run, f) {
+		why := fmt.Sprintf("  Details: refloat why %s -n %s", run.Name, run.Namespace)
+		return []string{why, fmt.Sprintf("%s: %s in %s", answer, f.Reason, f.Phase)}
+	}
+	if succeeded == nil {
+		return []string{answer + ": no reason was recorded"}
+	}
+	return fitted(answer, succeeded.Message, "")
+}
+
+func success(run *v1beta1.RecoveryRun, answer string) []string {
 	if recovery.FellBack(run) {
-		line += " from a recovery point"
+		answer += " from a recovery point"
 	}
-	if took, s := recovery.RecoveryTime(run), run.Status; took > 0 {
-		line += fmt.Sprintf(": recovery time %s", text.Seconds(took))
-		judged := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionObjectiveMet) != nil
-		if judged && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
-			line += objective(s.Pinned.Plan.Objective.RecoveryTime.Duration, recovery.InTime(run))
-		}
-		if s.DownSince != nil {
-			line += ", downtime " + text.Seconds(recovery.RecoveredAt(run).Sub(s.DownSince.Time))
-		}
-		if met, message := recovery.DataObjective(run); message != "" {
-			lost := cmp.Or(recovery.LostWrites(s.Data), "unknown")
-			return recovery.WithLoss(line, lost) + objective(s.Pinned.Plan.Objective.LostWrites.Duration, met)
-		}
-		line = recovery.WithLoss(line, recovery.LostWrites(s.Data))
+	took, s := recovery.RecoveryTime(run), run.Status
+	if took <= 0 {
+		return []string{answer}
 	}
-	return line
+	times := "recovery time " + text.Seconds(took)
+	judged := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionObjectiveMet) != nil
+	if judged && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
+		times += objective(s.Pinned.Plan.Objective.RecoveryTime.Duration, recovery.InTime(run))
+	}
+	if s.DownSince != nil {
+		times += ", downtime " + text.Seconds(recovery.RecoveredAt(run).Sub(s.DownSince.Time))
+	}
+	if met, message := recovery.DataObjective(run); message != "" {
+		lost := cmp.Or(recovery.LostWrites(s.Data), "unknown")
+		times = recovery.WithLoss(times, lost) + objective(s.Pinned.Plan.Objective.LostWrites.Duration, met)
+	} else {
+		times = recovery.WithLoss(times, recovery.LostWrites(s.Data))
+	}
+	if meta.IsStatusConditionFalse(s.Conditions, v1beta1.ConditionObjectiveMet) {
+		return fitted(answer, times, ", but missed its objective")
+	}
+	return fitted(answer, times, "")
+}
+
+// fitted returns an answer with its details in one line if that fits. Otherwise the details come first, and the
+// answer gets their summary.
+func fitted(answer, details, summary string) []string {
+	if line := answer + ": " + details; utf8.RuneCountInString(line) <= text.Columns {
+		return []string{line}
+	}
+	return []string{"  " + details, answer + summary}
 }
 
 func objective(limit time.Duration, met bool) string {

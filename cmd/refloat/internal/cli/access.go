@@ -28,7 +28,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller"
 )
 
-// Access has the flags for the connection to the management cluster, like kubectl.
+// Access has the global flags. Most are for the connection to the management cluster, like those of kubectl.
 type Access struct {
 	Kubeconfig string
 	Context    string
@@ -36,6 +36,8 @@ type Access struct {
 	// User and Groups to impersonate.
 	User   string
 	Groups []string
+	// Details is the value of -v.
+	Details bool
 }
 
 // AddFlags adds the global flags.
@@ -45,6 +47,7 @@ func (a *Access) AddFlags(flags *pflag.FlagSet) {
 	flags.StringVarP(&a.Namespace, "namespace", "n", "", "namespace of plans and runs (default: that of the context)")
 	flags.StringVar(&a.User, "as", "", "user to impersonate")
 	flags.StringArrayVar(&a.Groups, "as-group", nil, "group to impersonate (repeatable)")
+	flags.BoolVarP(&a.Details, "verbose", "v", false, "show details")
 }
 
 // Loader returns the kubeconfig with the overrides of the flags.

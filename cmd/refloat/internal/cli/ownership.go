@@ -8,8 +8,8 @@ import (
 )
 
 // Ownership returns what the last check of a plan says about the deletion of its cluster. Users may
-// lack the rights to make the proof themselves.
-func Ownership(plan *v1beta1.RecoveryPlan) string {
+// lack the rights to make the proof themselves. Without -v, it returns only a refusal.
+func (env Env) Ownership(plan *v1beta1.RecoveryPlan) string {
 	if plan == nil || plan.Status.Check == nil || plan.Status.Check.CheckedAt == nil {
 		return ""
 	}
@@ -19,6 +19,9 @@ func Ownership(plan *v1beta1.RecoveryPlan) string {
 		if b.Check == verdict.CheckOwnership {
 			return "\nA teardown would be refused" + when + ": " + b.Message + "\n"
 		}
+	}
+	if !env.Verbose() {
+		return ""
 	}
 	return Deletes(r.Deletes, when)
 }

@@ -18,6 +18,9 @@ type Env struct {
 	Getenv func(string) string
 }
 
+// Verbose reports whether the user has asked for details with -v.
+func (env Env) Verbose() bool { return env.Access != nil && env.Details }
+
 // Say writes a message for the user. Packages below cmd take it as their way to report progress.
 func (env Env) Say(format string, args ...any) { Line(env.Err, format, args...) }
 

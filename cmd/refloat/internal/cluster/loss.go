@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -26,6 +27,7 @@ func NewLossCommand(env cli.Env) *cobra.Command {
 		Short: "List live objects and data that are not in Git",
 		Long: `List what a rebuild would not restore: objects that are not in Git, manual changes, and the data
 of volumes, each with who wrote it last. Refloat checks the same before it deletes a cluster.
+-v also says why the other objects and volumes are not lost.
 
 It then stores a snapshot of the cluster's objects. --snapshot prints those that Git lacked, and with
 -o yaml they can be committed or applied. Secrets and other objects with credentials need the right
@@ -62,7 +64,9 @@ func showLoss(ctx context.Context, env cli.Env, c client.Client, namespace, plan
 	if err != nil {
 		return err
 	}
-	env.Warn(p.Rendered.Warnings)
+	if env.Verbose() || !p.Clean() { // a part of the repository that was skipped can explain a loss
+		env.Warn(p.Rendered.Warnings)
+	}
 	if output.Structured() {
 		err = output.Write(env.Out, lossOutput{
 			Plan: plan, Cluster: p.Plan.Spec.Cluster.Name, Commit: p.Rendered.Commit, Clean: p.Clean(), Preview: p.Preview,
@@ -104,16 +108,23 @@ func previewPlan(ctx context.Context, c client.Client, namespace, name string) (
 	return check.PreviewLoss(ctx, access.ForUser(c, ""), e, plan)
 }
 
+// printLoss prints what would be lost, and with -v what would not. The last line is the answer.
 func printLoss(env cli.Env, p *check.PlanLoss) error {
 	var b bytes.Buffer
+	cli.Line(&b, "compared %s with commit %.12s", text.Count(p.Live, "live object"), p.Rendered.Commit)
+	if env.Verbose() {
+		p.WriteGroups(&b)
+		p.WriteVolumes(&b)
+	} else if len(p.Volumes) > 0 {
+		cli.Line(&b, "%s not counted as lost; -v says why", text.Count(len(p.Volumes), "volume"))
+	}
+	p.WriteText(&b)
+	b.WriteString(env.Ownership(p.Plan))
 	lost := "nothing"
 	if !p.Clean() {
 		lost = teardown.Losses(p.Preview)
 	}
-	cli.Line(&b, "%s would be lost with cluster %s: compared %d live objects with commit %.12s",
-		lost, p.Plan.Spec.Cluster.Name, p.Live, p.Rendered.Commit)
-	p.WriteText(&b)
-	b.WriteString(cli.Ownership(p.Plan))
+	cli.Line(&b, "%s would be lost with cluster %s", lost, p.Plan.Spec.Cluster.Name)
 	_, err := env.Out.Write(b.Bytes())
 	return err
 }

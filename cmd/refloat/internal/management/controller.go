@@ -54,7 +54,6 @@ type controllerOptions struct {
 	store       storeOptions
 	ui          uiOptions
 	only        string // the namespace to reconcile; empty for all
-	verbose     bool
 }
 
 func newControllerCommand(env cli.Env) *cobra.Command {
@@ -92,7 +91,6 @@ it to the plans and runs of one namespace.`,
 	o.store.add(flags)
 	o.ui.add(flags)
 	flags.BoolVar(&o.AllowRemoteBases, "allow-remote-bases", false, "allow remote kustomize bases")
-	flags.BoolVarP(&o.verbose, "verbose", "v", false, "show details")
 	flags.BoolVar(&o.Partial, "sandbox-partial", false,
 		"for refloat demo: skip charts, sources and images that cannot be read, and give every run the drill profile")
 	flags.BoolVar(&o.Offline, "sandbox-offline", false, "for refloat demo: fetch no charts and other sources")
@@ -105,7 +103,7 @@ func runController(ctx context.Context, env cli.Env, o *controllerOptions) error
 	if o.Demand, err = o.approval.demand(); err != nil {
 		return err
 	}
-	if o.Log, err = jsonlog.Setup(o.verbose); err != nil {
+	if o.Log, err = jsonlog.Setup(env.Verbose()); err != nil {
 		return err
 	}
 	own, err := o.config(env)

@@ -79,8 +79,8 @@ func NewPlanCommand(env cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "plan PLAN | -f FILE | --git URL_OR_DIR --path PATH",
 		Short: "Preview the apply order",
-		Long: `Preview the order in which Refloat applies a repository: each object with what it waits for, and
-why. Nothing is changed. --git needs no cluster; it reads a plain directory as it is, and a Git
+		Long: `Preview the order in which Refloat applies a repository: the kinds in each wave, and with -v each
+object with what it waits for, and why. Nothing is changed. --git needs no cluster; it reads a plain directory as it is, and a Git
 work tree at its HEAD commit.`,
 		Example: `  refloat plan --git https://git.example.com/platform/fleet.git --ref main --path clusters/dev/state
   refloat plan --git . --path deploy`,
@@ -241,27 +241,13 @@ func noSuchRef(err error, ref string, dir fs.FileInfo) error {
 	return fmt.Errorf("--ref %s: not found in repository %s. Use a branch, a tag or a full commit hash%s", ref, missing.URL, near)
 }
 
-// show renders the manifests and prints their order. Variables can put private values into any name.
+// show renders the manifests and prints their order.
 func (o *planOptions) show(ctx context.Context, env cli.Env, snapshot *git.Snapshot, paths []string) error {
 	rendered, err := o.render(ctx, env, snapshot, paths)
 	if err != nil {
 		return err
 	}
-	var printed strings.Builder
-	out := env.Out
-	env.Out = &printed
-	if err := o.showOrder(env, snapshot, rendered); err != nil {
-		return err
-	}
-	if !o.output.Structured() {
-		printed.WriteString(cli.Ownership(o.plan))
-	}
-	_, err = io.WriteString(out, rendered.Private.Scrub(printed.String()))
-	return err
-}
-
-func (o *planOptions) showOrder(env cli.Env, snapshot *git.Snapshot, rendered *preview) error {
-	options, cluster, changes := rendered.options, rendered.cluster, rendered.changes
+	options, cluster := rendered.options, rendered.cluster
 	var namespaces []string
 	for _, id := range o.existing(options) {
 		namespaces = append(namespaces, id.Namespace)
@@ -275,27 +261,41 @@ func (o *planOptions) showOrder(env cli.Env, snapshot *git.Snapshot, rendered *p
 	if err != nil {
 		return cli.BadInput(rendered.Private.ScrubError(withSkipped(err, rendered.Result, o.state.offline)))
 	}
-	view := graph.View()
-	if o.output.Structured() {
-		return o.output.Write(env.Out, planView{
-			Commit:  snapshot.Commit,
-			Digest:  rendered.Digest,
-			Follows: rendered.Follows,
-			Cluster: clusterView(cluster),
-			Drill:   changes,
-			View:    view,
-		})
-	}
 	from := snapshot.Ref
 	if snapshot.Commit != "" {
 		from = fmt.Sprintf("%s at commit %.12s", snapshot.Ref, snapshot.Commit)
 	}
-	_, err = fmt.Fprintf(env.Out, "%sread from %s%s\n%s\n%s",
-		o.drillText(changes), from, addedBy(changes), followsText(rendered.Follows), clusterText(cluster))
+	return o.print(env, from, rendered, graph.View())
+}
+
+// print prints an order. Variables can put private values into any name.
+func (o *planOptions) print(env cli.Env, from string, rendered *preview, view order.View) error {
+	var b strings.Builder
+	var err error
+	if o.output.Structured() {
+		err = o.output.Write(&b, planView{
+			Commit:  rendered.commit,
+			Digest:  rendered.Digest,
+			Follows: rendered.Follows,
+			Cluster: clusterView(rendered.cluster),
+			Drill:   rendered.changes,
+			View:    view,
+		})
+	} else {
+		cli.Line(&b, "%sread from %s%s", o.drillText(rendered.changes), from, addedBy(rendered.changes))
+		b.WriteString(env.Ownership(o.plan))
+		write := text.Brief
+		if env.Verbose() {
+			fmt.Fprintf(&b, "%s\n%s", followsText(rendered.Follows), clusterText(rendered.cluster))
+			write = text.Write
+		}
+		err = write(&b, view)
+	}
 	if err != nil {
 		return err
 	}
-	return text.Write(env.Out, view)
+	_, err = io.WriteString(env.Out, rendered.Private.Scrub(b.String()))
+	return err
 }
 
 // withSkipped adds to an error about missing CRDs that the skipped charts may have them.

@@ -75,6 +75,7 @@ Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repositor
 // preview is a repository as a run would render it.
 type preview struct {
 	*gitops.Result
+	commit  string
 	options gitops.Options
 	cluster []template.Source
 	changes []drill.Change
@@ -109,7 +110,7 @@ func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *git.Sna
 		return nil, err
 	}
 	warnExpanded(env, rendered)
-	return &preview{Result: rendered, options: options, cluster: cluster.Objects, changes: changes}, nil
+	return &preview{Result: rendered, commit: snapshot.Commit, options: options, cluster: cluster.Objects, changes: changes}, nil
 }
 
 // printable returns the content of objects.

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -59,11 +60,14 @@ func follow(ctx context.Context, env cli.Env, c client.WithWatch, key client.Obj
 		defer cancel()
 	}
 	view := newRunView(env.Err, env.Smart())
+	view.verbose = env.Verbose()
 	run, err := watchRun(waitCtx, c, key, view)
 	view.erase()
 	switch {
 	case err == nil:
-		return finish(ctx, env, c, run, o)
+		err = showReport(ctx, env, c, run, o)
+		view.result(run)
+		return cmp.Or(err, Outcome(run))
 	case ctx.Err() != nil:
 		env.Say("stopped waiting; the run continues: refloat run watch %s -n %s", key.Name, key.Namespace)
 		return cli.ErrStillRunning
@@ -83,6 +87,7 @@ func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, vie
 		run, err := watchOnce(ctx, c, key, view)
 		switch {
 		case run != nil && recovery.RepeatedAs(run) != "":
+			view.result(run)
 			key.Name = recovery.RepeatedAs(run)
 			view.continueWith(key.Name)
 			continue
@@ -180,8 +185,8 @@ func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, vi
 	}
 }
 
-// finish prints the result and returns it as an exit code.
-func finish(ctx context.Context, env cli.Env, c client.Client, run *v1beta1.RecoveryRun, o followOptions) error {
+// showReport writes the report of a finished run as the flags ask, or prints what its user has to know.
+func showReport(ctx context.Context, env cli.Env, c client.Client, run *v1beta1.RecoveryRun, o followOptions) error {
 	if o.reportDir != "" {
 		files, err := WriteReport(ctx, c, run, o.reportDir)
 		if err != nil { // the run can succeed without a report file
@@ -195,53 +200,49 @@ func finish(ctx context.Context, env cli.Env, c client.Client, run *v1beta1.Reco
 		if err != nil {
 			return err
 		}
-		if err := printReport(env.Out, o.output, r); err != nil {
-			return err
-		}
-	} else if run.Status.ReportBytes > 0 {
-		r, err := LoadReport(ctx, c, run)
-		if err != nil {
-			env.Say("the report could not be read: %v", err)
-			return Outcome(run)
-		}
-		nameUnproven(env, r.Verification)
-		nameNotes(env, run, r.Notes)
-		nameExposure(env, r.Exposure)
+		return printReport(env.Out, o.output, r)
 	}
-	return Outcome(run)
+	if run.Status.ReportBytes == 0 {
+		return nil
+	}
+	r, err := LoadReport(ctx, c, run)
+	if err != nil {
+		env.Say("the report could not be read: %v", err)
+		return nil
+	}
+	nameUnproven(env, r.Verification)
+	nameNotes(env, run, r.Notes)
+	nameExposure(env, r.Exposure)
+	return nil
 }
 
-// nameNotes shows the first notes of the report: a successful run may have skipped parts of the
+// nameNotes shows the first notes of the report, or all with -v: a successful run may have skipped parts of the
 // repository.
 func nameNotes(env cli.Env, run *v1beta1.RecoveryRun, notes []string) {
-	const shown = 5
-	for _, note := range notes[:min(len(notes), shown)] {
+	const few = 2
+	shown := len(notes)
+	if shown > few+1 && !env.Verbose() {
+		shown = few
+	}
+	for _, note := range notes[:shown] {
 		env.Say("note: %s", report.Printable([]byte(note)))
 	}
 	if more := len(notes) - shown; more > 0 {
-		env.Say("and %d more notes in the report: refloat report %s -n %s", more, run.Name, run.Namespace)
+		env.Say("%d more notes: refloat report %s -n %s", more, run.Name, run.Namespace)
 	}
 }
 
-// nameUnproven lists the objects whose health is unknown, because a simulated cluster cannot show
-// it or no controller reported it.
+// nameUnproven lists with -v the objects whose health is unknown, because a simulated cluster cannot show
+// it or no controller reported it. The line of the phase Verify counts them.
 func nameUnproven(env cli.Env, v *report.Verification) {
-	if v == nil {
+	if v == nil || !env.Verbose() {
 		return
 	}
-	for _, list := range []struct {
-		what     string
-		findings []report.Finding
-	}{
-		{"not provable, because their containers do not run here or their kind has no health rule:", v.Details.NotProvable},
-		{"not confirmed by any controller:", v.Details.NotReported},
-	} {
-		if len(list.findings) > 0 {
-			env.Say("%s", list.what)
-		}
-		for _, f := range list.findings {
-			env.Say("  %s", f.ID)
-		}
+	for _, f := range v.Details.NotProvable {
+		env.Say("not provable: %s", f.ID)
+	}
+	for _, f := range v.Details.NotReported {
+		env.Say("not confirmed by any controller: %s", f.ID)
 	}
 }
 

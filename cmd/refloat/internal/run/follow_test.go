@@ -156,9 +156,8 @@ func TestTheEndNamesWarnings(t *testing.T) {
 	held := &corev1.ConfigMap{Namespace: "fleet", Name: "dev-1-report", BinaryData: map[string][]byte{report.ConfigMapKey: raw}}
 	var output bytes.Buffer
 	err = follow(t.Context(), cli.Env{Out: &bytes.Buffer{}, Err: &output}, fakeapi.Management(t, interceptor.Funcs{}, run, held), client.ObjectKeyFromObject(run), followOptions{})
-	want := "✔ drill succeeded: recovery time 9.0s\n" +
-		"note: apps.yaml:1: ApplicationSet argocd/all generates no Applications\ufffd[2J\nnote: 2\nnote: 3\nnote: 4\nnote: 5\n" +
-		"and 2 more notes in the report: refloat report dev-1 -n fleet\n"
+	want := "note: apps.yaml:1: ApplicationSet argocd/all generates no Applications\ufffd[2J\nnote: 2\n" +
+		"5 more notes: refloat report dev-1 -n fleet\n✔ drill succeeded: recovery time 9.0s\n"
 	if err != nil || !strings.HasSuffix(output.String(), want) {
 		t.Errorf("%v, it says:\n%s", err, output.String())
 	}

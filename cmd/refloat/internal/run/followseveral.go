@@ -39,8 +39,10 @@ func followSeveral(ctx context.Context, env cli.Env, c client.WithWatch, runs []
 	for i, run := range runs {
 		group.Go(func() {
 			view := newRunView(progressOf{shared, planOf(run)}, false)
+			view.verbose = env.Verbose()
 			ended[i], errs[i] = watchRun(waitCtx, c, client.ObjectKeyFromObject(run), view)
 			if errs[i] == nil {
+				view.result(ended[i])
 				shared.finish()
 			} else {
 				errs[i] = fmt.Errorf("run %s: %w", run.Name, errs[i])

@@ -54,7 +54,7 @@ func shownRun(t *testing.T, objective v1beta1.Objective, d *data.Record) map[str
 		"html":     func(w io.Writer) error { return html.Write(w, r) },
 		"markdown": func(w io.Writer) error { return markdown.Write(w, r) },
 		"junit":    func(w io.Writer) error { return junit.Write(w, r) },
-		"follow":   func(w io.Writer) error { newRunView(w, false).show(run); return nil },
+		"follow":   func(w io.Writer) error { newRunView(w, false).result(run); return nil },
 	} {
 		var b bytes.Buffer
 		if err := write(&b); err != nil {

@@ -13,15 +13,17 @@ import (
 )
 
 // runView prints a run line by line: one line for each finished phase, and one for the current
-// state. A terminal updates the latter in place. In a log it is only repeated from time to time.
+// state. A terminal updates the latter in place. A log gets it only during a long wait.
 type runView struct {
 	w        io.Writer
 	smart    bool
+	verbose  bool   // a log gets the start of each phase, and each change of a wait
 	finished int    // finished phases that were printed
 	begun    int    // started phases that were printed, without a terminal
 	last     string // the line with the current state
 	painted  bool
 	ended    bool
+	waited   int    // started phases when a wait was last printed
 	beaten   string // the last line that was repeated
 	quiet    int    // heartbeats since
 	lastErr  string // the last error that was printed
@@ -33,7 +35,7 @@ type runView struct {
 }
 
 func newRunView(w io.Writer, smart bool) *runView {
-	return &runView{w: w, smart: smart, standing: "no status yet"}
+	return &runView{w: w, smart: smart, standing: "no status yet", waited: -1}
 }
 
 // show prints the changes since the last call, and reports whether the run has finished.
@@ -48,27 +50,37 @@ func (v *runView) show(run *v1beta1.RecoveryRun) bool {
 	v.last, v.standing = progress.Current(run), progress.Standing(run)
 	switch {
 	case run.Finished():
-		if !v.ended && !v.phasesOnly {
-			v.ended = true
-			for _, owner := range run.Status.GitOpsOwners {
-				v.line(fmt.Sprintf("  %s %s", recovery.OwnerRef(owner), owner.Outcome))
-			}
-			if d := run.Status.Data; d != nil {
-				v.line("  data: " + string(report.Printable([]byte(d.Summary))))
-			}
-			if missing := recovery.NotAsBefore(run); missing != "" {
-				v.line("  warning: " + string(report.Printable([]byte(missing))))
-			}
-			v.line(progress.Outcome(run))
-		}
+		v.ended = true
 	case v.smart:
 		cli.Paint(v.w, v.last)
 		v.painted = true
 	case v.begun < len(phases):
 		v.begun = len(phases)
-		v.line(v.last)
+		if v.verbose || recovery.PhaseOf(run) == v1beta1.PhaseApproval { // a user has to act
+			v.line(v.last)
+			v.waited = v.begun
+		}
 	}
 	return run.Finished()
+}
+
+// result prints the result of a finished run. Its last line is the answer.
+func (v *runView) result(run *v1beta1.RecoveryRun) {
+	if v.phasesOnly {
+		return
+	}
+	for _, owner := range run.Status.GitOpsOwners {
+		v.line(fmt.Sprintf("  %s %s", recovery.OwnerRef(owner), owner.Outcome))
+	}
+	if d := run.Status.Data; d != nil {
+		v.line("  data: " + string(report.Printable([]byte(d.Summary))))
+	}
+	if missing := recovery.NotAsBefore(run); missing != "" {
+		v.line("  warning: " + string(report.Printable([]byte(missing))))
+	}
+	for _, line := range progress.Outcome(run) {
+		v.line(line)
+	}
 }
 
 // continueWith starts again with the run that repeats the last one.
@@ -78,18 +90,19 @@ func (v *runView) continueWith(name string) {
 }
 
 // quietBeats is after how many heartbeats an unchanged line is repeated.
-const quietBeats = 6
+const quietBeats = 30
 
-// beat repeats the current state in a log: immediately when it has changed, and rarely when not.
+// beat prints the current state in a log: once in each phase, with -v at each change, and otherwise rarely.
 func (v *runView) beat() {
 	if v.smart || v.last == "" || v.ended {
 		return
 	}
-	if v.last == v.beaten && v.quiet < quietBeats {
+	isNew := v.waited != v.begun || v.verbose && v.last != v.beaten
+	if !isNew && v.quiet < quietBeats {
 		v.quiet++
 		return
 	}
-	v.beaten, v.quiet = v.last, 0
+	v.beaten, v.waited, v.quiet = v.last, v.begun, 0
 	v.line(v.last)
 }
 

@@ -48,6 +48,7 @@ func drillAt(step int) *v1beta1.RecoveryRun {
 func TestRunViewInALog(t *testing.T) {
 	var out bytes.Buffer
 	view := newRunView(&out, false)
+	view.verbose = true
 	for step := range 4 {
 		view.show(drillAt(step))
 		view.show(drillAt(step)) // an unchanged state is not printed twice
@@ -60,7 +61,6 @@ func TestRunViewInALog(t *testing.T) {
 ◎ Waves               wave 2, 4 of 9 applied, 3 healthy; waiting for Deployment.apps shop/web
 ◎ Waves               wave 2, 4 of 9 applied, 3 healthy; waiting for Deployment.apps shop/web
 ✔ Waves         8.0s
-✔ drill succeeded: recovery time 9.0s
 `
 	if diff := cmp.Diff(want, out.String()); diff != "" {
 		t.Errorf("log (-want +got):\n%s", diff)
@@ -95,7 +95,6 @@ func TestRunViewOfAFinishedRunReturnsAtOnce(t *testing.T) {
 	newRunView(&out, false).show(drillAt(3))
 	want := `✔ Preflight     1.0s  commit 0123456, 9 objects in 3 waves
 ✔ Waves         8.0s
-✔ drill succeeded: recovery time 9.0s
 `
 	if diff := cmp.Diff(want, out.String()); diff != "" {
 		t.Errorf("log (-want +got):\n%s", diff)
@@ -107,7 +106,7 @@ func TestRunViewOfAFinishedRunReturnsAtOnce(t *testing.T) {
 func TestARetryIsTimedFromTheFirstRun(t *testing.T) {
 	run := named(drillAt(3))
 	run.Status.Retried = &v1beta1.RetriedRun{Name: "first", StartedAt: at(-time.Minute)}
-	if got, want := progress.Outcome(run), "✔ drill succeeded: recovery time 1m9s"; got != want {
+	if got, want := progress.Outcome(run)[0], "✔ drill succeeded: recovery time 1m9s"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
@@ -121,17 +120,20 @@ func TestRunViewShowsAFailureOnce(t *testing.T) {
 	run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhasePreflight, Reason: "RepositoryUnusable", Message: "repository X cannot be read"}
 	run.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionSucceeded, Status: metav1.ConditionFalse, Message: "repository X cannot be read"}}
 	var out bytes.Buffer
-	newRunView(&out, false).show(run)
+	view := newRunView(&out, false)
+	view.show(run)
+	view.result(run)
 	want := `✗ Preflight     1.0s  repository X cannot be read
-✗ drill failed: RepositoryUnusable in Preflight. Details: refloat why dev-1 -n fleet
+  Details: refloat why dev-1 -n fleet
+✗ drill failed: RepositoryUnusable in Preflight
 `
 	if diff := cmp.Diff(want, out.String()); diff != "" {
 		t.Errorf("log (-want +got):\n%s", diff)
 	}
 	run.Status.Phases[0].Message = ""
 	out.Reset()
-	newRunView(&out, false).show(run)
-	if want := "✗ Preflight     1.0s\n✗ drill failed: repository X cannot be read\n"; out.String() != want {
+	view.result(run)
+	if want := "✗ drill failed: repository X cannot be read\n"; out.String() != want {
 		t.Errorf("%q, want %q", out.String(), want)
 	}
 }
