@@ -318,7 +318,7 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)
 	c.Ignored = append(c.Ignored, t.ignoredFiles()...)
 	c.target, c.read, c.Left = now.target, now.read, now.left
-	c.Spoke = now.target.spoke
+	c.Spoke, c.Expanded, c.Options = now.target.spoke, now.Expanded, t.options(now.target)
 	if c.blank = c.Objects == 0 || onlyDefinitions(now.Objects) && len(c.Gaps) > 0; c.blank && c.Verdict != No {
 		c.Verdict = Unknown
 	}

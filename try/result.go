@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -54,6 +55,9 @@ type Cluster struct {
 	Unpulled []string `json:"unpulledImages,omitempty"`
 	// DrillReport is nil if there was no drill.
 	DrillReport *report.Report `json:"-"`
+	// Expanded is the rendering, and Options are its input. It is nil if errors stopped the rendering.
+	Expanded *gitops.Result `json:"-"`
+	Options  gitops.Options `json:"-"`
 	// Sandbox is an input of Drilled.
 	Sandbox Sandbox `json:"-"`
 
@@ -349,6 +353,7 @@ func leftOut(objects int) string {
 func Findings(clusters []*Cluster) *lint.Report {
 	all := &lint.Report{}
 	for _, c := range clusters {
+		all.Objects += c.Objects
 		all.Findings, all.Ignored = appendNew(all.Findings, c.Findings), appendNew(all.Ignored, c.Ignored)
 		for _, remark := range c.Remarks {
 			if !slices.ContainsFunc(all.Remarks, func(other lint.Remark) bool { return other.Subject == remark.Subject }) {

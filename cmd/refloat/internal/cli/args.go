@@ -7,21 +7,24 @@ import (
 	"strings"
 )
 
-// NotFile refuses a path in place of an object name, and suggests the right flag.
-func NotFile(args []string) error { return NotPath(args, "To preview it: refloat plan") }
-
-// NotPath is NotFile with the words that come before --git.
-func NotPath(args []string, use string) error {
+// NotFile refuses a file in place of a name, and suggests the right flag.
+func NotFile(args []string) error {
 	for _, arg := range args {
 		info, err := os.Stat(arg)
-		path := strings.ContainsAny(arg, `/\`) || arg == "." || slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(arg))
-		switch {
-		case err != nil || !path:
-		case info.IsDir():
-			return UsageError("%q is a directory, not a plan name. %s --git %s --path .", arg, use, arg)
-		default:
+		path := strings.ContainsAny(arg, `/\`) || slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(arg))
+		if err == nil && path && !info.IsDir() {
 			return UsageError("%q is a file. Use -f %s", arg, arg)
 		}
 	}
 	return nil
+}
+
+// NotPath is NotFile, but also refuses a directory.
+func NotPath(args []string) error {
+	for _, arg := range args {
+		if info, err := os.Stat(arg); err == nil && info.IsDir() && (arg == "." || strings.Contains(arg, "/")) {
+			return UsageError("%q is a directory, not a plan name. To check it: refloat try %[1]s", arg)
+		}
+	}
+	return NotFile(args)
 }

@@ -77,7 +77,7 @@ func (o *verifyOptions) checkArgs(cmd *cobra.Command, args []string) (err error)
 		return err
 	case o.target.Git != "" && cmd.Flags().Changed("namespace"):
 		return cli.UsageError("--namespace is for plans; --git compares all namespaces")
-	case cli.NotFile(args) != nil:
+	case cli.NotPath(args) != nil:
 		return cli.UsageError("give the name of a plan, not a file or directory. For a repository: refloat verify --git DIR --path PATH")
 	}
 	return nil

@@ -39,7 +39,7 @@ func (f *imageFlags) add(flags *pflag.FlagSet) {
 }
 
 // show checks and prints the images of a rendered commit.
-func (f *imageFlags) show(ctx context.Context, env cli.Env, o *planOptions, rendered *preview, commit string) error {
+func (f *imageFlags) show(ctx context.Context, env cli.Env, o *planOptions, rendered *preview) error {
 	query := images.Query{Offline: o.state.offline || assets.Offline(), Mirror: engine.ImageMirrors(rendered.options.Sources.Mirrors)}
 	if f.platform != (images.Platform{}) {
 		query.Nodes = func() []images.Platform { return []images.Platform{f.platform} }
@@ -48,7 +48,7 @@ func (f *imageFlags) show(ctx context.Context, env cli.Env, o *planOptions, rend
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	view.Commit = commit
+	view.Commit = rendered.commit
 	exit := cli.Verdict(view.count(images.Status.Failed) > 0, view.count(unchecked) > 0 || view.Unread > 0)
 	return cmp.Or(o.output.Print(env.Out, view), exit)
 }

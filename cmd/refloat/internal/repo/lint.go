@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/internal/release"
+	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/check/lint/sarif"
@@ -23,12 +23,13 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
+	"github.com/refloat-dev/refloat/try"
+	"github.com/refloat-dev/refloat/try/ci"
 	"github.com/refloat-dev/refloat/try/linter"
 )
 
 type lintOptions struct {
 	repositoryFlags
-	secrets []string
 	failOn  string
 	rules   bool
 	output  string
@@ -38,10 +39,12 @@ type lintOptions struct {
 func NewLintCommand(env cli.Env) *cobra.Command {
 	o := &lintOptions{}
 	cmd := &cobra.Command{
-		Use:   "lint --git URL_OR_DIR --path PATH | -f PLANFILE",
+		Use:   "lint [DIR] | -f PLANFILE | --git URL_OR_DIR --path PATH",
 		Short: "Check a repository for problems on a new cluster",
 		Long: `Find problems that only show on a new cluster: objects and Secrets that the old cluster has and
 Git does not, and dependencies in the wrong order. Each finding has a place, a reason and a fix.
+
+` + readsDirectory + `
 
 The annotation ` + keys.AnnotationLintIgnore + `: RULE[,RULE] of an object disables rules for it.
 
@@ -51,18 +54,20 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
   refloat lint --git https://git.example.com/platform/fleet.git --ref main --path clusters/dev/state -o sarif
   refloat lint -f plan.yaml --fail-on warning`,
 		Args: o.checkArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
+		RunE: func(cmd *cobra.Command, args []string) error {
 			if o.rules {
 				return o.list(env.Out)
 			}
 			env.Out = cli.Inert{Writer: env.Out}
+			if o.git == "" && o.file == "" {
+				return o.runInDirectory(cmd, env, args)
+			}
 			return o.run(cmd.Context(), env)
 		},
 	}
 	flags := cmd.Flags()
 	o.addRepository(flags)
-	flags.StringVarP(&o.file, "filename", "f", "", "file with a RecoveryPlan to read source, paths and bootstrap Secrets from")
-	flags.StringArrayVar(&o.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
+	flags.StringVarP(&o.file, "filename", "f", "", "file with the plans to check")
 	flags.StringVar(&o.state.version, "kubernetes-version", "",
 		"Kubernetes version of the new cluster, such as 1.36 or v1.36.3 (default: that of the plan, or "+builtin.Release+")")
 	flags.StringVar(&o.failOn, "fail-on", string(lint.Error), "exit with 1 at this severity or above: error, warning or note")
@@ -73,26 +78,13 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 
 func (o *lintOptions) checkArgs(_ *cobra.Command, args []string) error {
 	switch {
-	case len(args) > 0:
-		return cli.UsageError("unexpected argument %q. Try: refloat lint --git . --path DIR", args[0])
 	case !slices.Contains([]string{"text", "json", "sarif"}, o.output):
 		return cli.UsageError("unknown output format %q; use text, json or sarif", o.output)
 	case o.rules:
 		return nil
-	case (o.git == "") == (o.file == ""):
-		return cli.UsageError("nothing to lint. Try: refloat lint --git . --path DIR")
 	}
 	_, err := manifests.ParseSeverity(o.failOn)
-	return cmp.Or(o.checkPaths(), cli.BadInput(err), o.checkSecrets())
-}
-
-func (o *lintOptions) checkSecrets() error {
-	for _, s := range o.secrets {
-		if namespace, name, ok := strings.Cut(s, "/"); !ok || namespace == "" || name == "" || strings.Contains(name, "/") {
-			return cli.UsageError("--bootstrap-secret %q: write it as NAMESPACE/NAME", s)
-		}
-	}
-	return nil
+	return cmp.Or(o.checkSource(args), cli.BadInput(err))
 }
 
 // list prints the rules.
@@ -106,9 +98,9 @@ func (o *lintOptions) list(w io.Writer) error {
 	return text.Rules(w, lint.Rules())
 }
 
-// check fetches and checks the repository, and prints the warnings.
+// check fetches and checks the repository of o.plan or of --git.
 func (o *lintOptions) check(ctx context.Context, env cli.Env) (*git.Snapshot, linter.Result, error) {
-	snapshot, paths, err := o.open(ctx, env, nil)
+	snapshot, paths, err := o.open(ctx)
 	if err != nil {
 		return nil, linter.Result{}, err
 	}
@@ -129,35 +121,61 @@ func (o *lintOptions) check(ctx context.Context, env cli.Env) (*git.Snapshot, li
 	if err != nil {
 		return nil, checked, cli.BadInput(err)
 	}
-	env.Warn(slices.Concat(snapshot.Warnings, checked.Warnings, notes))
+	checked.Warnings = slices.Concat(snapshot.Warnings, checked.Warnings, notes)
 	return snapshot, checked, nil
 }
 
-func (o *lintOptions) run(ctx context.Context, env cli.Env) error {
-	snapshot, checked, err := o.check(ctx, env)
-	if err != nil {
-		return err
+// run checks the paths of --git, or each plan of a file.
+func (o *lintOptions) run(ctx context.Context, env cli.Env) (err error) {
+	plans := []*v1beta1.RecoveryPlan{nil}
+	if o.file != "" {
+		if plans, _, err = cli.ReadPlans(o.file); err != nil {
+			return err
+		}
 	}
-	if err := o.print(env.Out, snapshot, checked.Report); err != nil {
+	var clusters []*try.Cluster
+	var warnings []string
+	var view lintView
+	for _, o.plan = range plans {
+		snapshot, checked, err := o.check(ctx, env)
+		if err != nil && len(plans) > 1 {
+			return fmt.Errorf("plan %s: %w", o.plan.Name, err)
+		} else if err != nil {
+			return err
+		}
+		view.Commit, view.Report = snapshot.Commit, checked.Report
+		clusters, warnings = append(clusters, &try.Cluster{Report: checked.Report}), append(warnings, checked.Warnings...)
+	}
+	if len(plans) > 1 {
+		view.Commit, view.Report, warnings = "", try.Findings(clusters), words.Distinct(warnings)
+	}
+	env.Warn(warnings)
+	view.Complete = view.Unchecked() == ""
+	if err := o.print(env.Out, view); err != nil {
 		return err
 	}
 	switch {
-	case checked.Report.Worst(lint.Severity(o.failOn)):
+	case view.Worst(lint.Severity(o.failOn)):
 		return cli.ErrFailed
-	case checked.Report.Unchecked() != "":
+	case !view.Complete:
 		return cli.WithCode(cli.ExitUnknown,
-			fmt.Errorf("exit code %d, because %s; see the not-checked findings", cli.ExitUnknown, checked.Report.Unchecked()))
+			fmt.Errorf("exit code %d, because %s; see the not-checked findings", cli.ExitUnknown, view.Unchecked()))
 	}
 	return nil
 }
 
-// secretIDs returns the values of --bootstrap-secret.
-func (o *lintOptions) secretIDs() (secrets []manifests.ID) {
-	for _, s := range o.secrets {
-		namespace, name, _ := strings.Cut(s, "/")
-		secrets = append(secrets, manifests.ID{Kind: "Secret", Namespace: namespace, Name: name})
+func (o *lintOptions) runInDirectory(cmd *cobra.Command, env cli.Env, args []string) error {
+	clusters, err := lintDirectory(cmd, env, *o, args)
+	if err != nil {
+		return err
 	}
-	return secrets
+	view := lintView{Complete: !slices.ContainsFunc(clusters, (*try.Cluster).Incomplete), Report: try.Findings(clusters)}
+	if o.output == "text" {
+		err = ci.FullText(env.Out, clusters)
+	} else {
+		err = o.print(env.Out, view)
+	}
+	return cmp.Or(err, cli.Verdict(view.Worst(lint.Severity(o.failOn)), !view.Complete))
 }
 
 // expandOptions includes everything and decrypts nothing. Sources that cannot be expanded are
@@ -168,7 +186,7 @@ func (o *lintOptions) expandOptions(env cli.Env) (gitops.Options, error) {
 	options, err := o.state.options(*spec)
 	options.Progress = showUnit(env)
 	options.Screen = &gitops.Screen{}
-	return withoutKeys(options, append(o.secretIDs(), o.plannedSecrets()...)), err
+	return withoutKeys(options, o.plannedSecrets()), err
 }
 
 // withoutKeys leaves encrypted objects closed, and adds bootstrap Secrets of which only the name is known.
@@ -186,14 +204,14 @@ type lintView struct {
 	*lint.Report
 }
 
-func (o *lintOptions) print(w io.Writer, snapshot *git.Snapshot, report *lint.Report) error {
+func (o *lintOptions) print(w io.Writer, view lintView) error {
 	switch o.output {
 	case "json":
-		return cli.Format("json").Write(w, lintView{Commit: snapshot.Commit, Complete: report.Unchecked() == "", Report: report})
+		return cli.Format("json").Write(w, view)
 	case "sarif":
-		return sarif.Write(w, report, release.Version())
+		return sarif.Write(w, view.Report, release.Version())
 	}
-	if err := text.Write(w, report); err != nil {
+	if err := text.Write(w, view.Report); err != nil {
 		return fmt.Errorf("print the findings: %w", err)
 	}
 	return nil

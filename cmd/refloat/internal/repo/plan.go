@@ -36,6 +36,8 @@ type repositoryFlags struct {
 	ref   string
 	paths []string
 	file  string
+	// secrets are the values of --bootstrap-secret.
+	secrets []string
 	state stateFlags
 
 	// plan is nil with --git.
@@ -47,18 +49,33 @@ type repositoryFlags struct {
 func (o *repositoryFlags) addRepository(flags *pflag.FlagSet) {
 	flags.StringVar(&o.git, "git", "", "repository: a directory, or an https, ssh or file URL")
 	flags.StringVar(&o.ref, "ref", "", "branch, tag or full commit (default: the default branch)")
-	flags.StringArrayVar(&o.paths, "path", nil, "directory of the repository (repeatable)")
+	flags.StringArrayVar(&o.paths, "path", nil, "entry point of one cluster, relative to DIR or --git (repeatable)")
 	flags.BoolVar(&o.state.remoteBases, "allow-remote-bases", false, "allow remote kustomize bases")
+	flags.StringArrayVar(&o.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
 	o.state.addFlags(flags)
 	o.state.addOffline(flags)
 }
 
-func (o *repositoryFlags) checkPaths() error {
+// checkSource requires at most one of an argument, -f and --git.
+func (o *repositoryFlags) checkSource(args []string) error {
 	switch {
+	case len(args) > 1:
+		return cli.UsageError("give at most one argument. For several paths of one cluster, use --path")
+	case len(args) > 0 && o.git+o.file != "", o.git != "" && o.file != "":
+		return cli.UsageError("give only one of these: an argument, -f FILE, or --git")
 	case o.git != "" && len(o.paths) == 0:
-		return cli.UsageError("--path is required (use '.' for the whole repository)")
-	case o.git == "" && (len(o.paths) > 0 || o.ref != ""):
-		return cli.UsageError("--path and --ref require --git")
+		return cli.UsageError("--git requires --path. To let Refloat find the clusters, give the directory as an argument")
+	case o.git == "" && o.ref != "":
+		return cli.UsageError("--ref requires --git")
+	}
+	return cmp.Or(cli.NotFile(args), o.checkSecrets())
+}
+
+func (o *repositoryFlags) checkSecrets() error {
+	for _, s := range o.secrets {
+		if namespace, name, ok := strings.Cut(s, "/"); !ok || namespace == "" || name == "" || strings.Contains(name, "/") {
+			return cli.UsageError("--bootstrap-secret %q: write it as NAMESPACE/NAME", s)
+		}
 	}
 	return nil
 }
@@ -77,20 +94,26 @@ type planOptions struct {
 func NewPlanCommand(env cli.Env) *cobra.Command {
 	o := &planOptions{}
 	cmd := &cobra.Command{
-		Use:   "plan PLAN | -f FILE | --git URL_OR_DIR --path PATH",
+		Use:   "plan [DIR | PLAN] | -f FILE | --git URL_OR_DIR --path PATH",
 		Short: "Preview the apply order",
 		Long: `Preview the order in which Refloat applies a repository: the kinds in each wave, and with -v each
-object with what it waits for, and why. Nothing is changed. --git needs no cluster; it reads a plain directory as it is, and a Git
-work tree at its HEAD commit.`,
+object with what it waits for, and why. Nothing is changed.
+
+` + readsDirectory,
 		Example: `  refloat plan --git https://git.example.com/platform/fleet.git --ref main --path clusters/dev/state
   refloat plan --git . --path deploy`,
 		Args: o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			snapshot, paths, err := o.open(cmd.Context(), env, args)
+			if o.inDirectory(env, args) {
+				return o.eachCluster(cmd, env, args, o.output.Structured(), func(name string, rendered *preview) error {
+					return o.showFound(env, name, rendered)
+				})
+			}
+			rendered, err := o.read(cmd.Context(), env, args)
 			if err != nil {
 				return err
 			}
-			return o.show(cmd.Context(), env, snapshot, paths)
+			return o.show(env, rendered)
 		},
 	}
 	flags := cmd.Flags()
@@ -108,34 +131,37 @@ func (o *planOptions) addFlags(flags *pflag.FlagSet) {
 	o.output.AddFlag(flags)
 }
 
-func (o *planOptions) checkArgs(_ *cobra.Command, args []string) error {
-	given := 0
-	for _, present := range []bool{len(args) > 0, o.file != "", o.git != ""} {
-		if present {
-			given++
-		}
+func (o *planOptions) checkArgs(_ *cobra.Command, args []string) error { return o.checkSource(args) }
+
+// read fetches and renders the repository of a plan or of --git.
+func (o *planOptions) read(ctx context.Context, env cli.Env, args []string) (rendered *preview, err error) {
+	if o.file != "" {
+		o.plan, err = cli.ReadPlanFile(o.file)
+	} else if len(args) > 0 {
+		_, o.plan, err = env.Plan(ctx, args[0])
 	}
-	switch {
-	case len(args) > 1:
-		return cli.UsageError("give at most one argument: the name of a plan")
-	case given != 1:
-		return cli.UsageError("give one of these: a plan name, -f FILE, or --git . --path DIR")
+	if err != nil {
+		return nil, err
 	}
-	return cmp.Or(o.checkPaths(), cli.NotPath(args, "Use"))
+	snapshot, paths, err := o.open(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return o.render(ctx, env, snapshot, paths)
 }
 
 // open fetches the repository.
-func (o *repositoryFlags) open(ctx context.Context, env cli.Env, args []string) (*git.Snapshot, []string, error) {
-	if o.git != "" {
+func (o *repositoryFlags) open(ctx context.Context) (*git.Snapshot, []string, error) {
+	plan := o.plan
+	if plan == nil {
 		o.spec = specFor(o.git, o.paths)
 		snapshot, err := openRepository(ctx, o.git, o.ref)
 		return snapshot, o.paths, err
 	}
-	plan, err := o.readPlan(ctx, env, args)
-	if err != nil {
-		return nil, nil, err
+	if len(o.paths) > 0 {
+		return nil, nil, cli.UsageError("--path cannot be combined with a plan, which has its paths in spec.state")
 	}
-	o.plan, o.spec = plan, plan.Spec
+	o.spec = plan.Spec
 	src := plan.Spec.Source
 	if src.AwaitsPromotion() {
 		return nil, nil, cli.UsageError("plan %s has no promoted commit. Promote one: refloat cluster promote %[1]s", plan.Name)
@@ -168,14 +194,6 @@ func secretOf(src v1beta1.GitSource) string {
 		}
 	}
 	return ""
-}
-
-func (o *repositoryFlags) readPlan(ctx context.Context, env cli.Env, args []string) (*v1beta1.RecoveryPlan, error) {
-	if o.file != "" {
-		return cli.ReadPlanFile(o.file)
-	}
-	_, plan, err := env.Plan(ctx, args[0])
-	return plan, err
 }
 
 // openRepository opens a directory, or fetches a branch, tag or commit of a URL.
@@ -241,12 +259,17 @@ func noSuchRef(err error, ref string, dir fs.FileInfo) error {
 	return fmt.Errorf("--ref %s: not found in repository %s. Use a branch, a tag or a full commit hash%s", ref, missing.URL, near)
 }
 
-// show renders the manifests and prints their order.
-func (o *planOptions) show(ctx context.Context, env cli.Env, snapshot *git.Snapshot, paths []string) error {
-	rendered, err := o.render(ctx, env, snapshot, paths)
-	if err != nil {
-		return err
+// showFound prints the order for a cluster of a directory. Lint has judged the problems of the order.
+func (o *planOptions) showFound(env cli.Env, name string, rendered *preview) error {
+	graph, _ := order.Inspect(rendered.Objects, order.Options{Units: rendered.Units, KnownKind: order.Kinds(rendered.options.KnownKinds)})
+	if graph == nil {
+		return nil
 	}
+	return o.print(env, name, rendered, graph.View())
+}
+
+// show prints the order of a run.
+func (o *planOptions) show(env cli.Env, rendered *preview) error {
 	options, cluster := rendered.options, rendered.cluster
 	var namespaces []string
 	for _, id := range o.existing(options) {
@@ -261,9 +284,9 @@ func (o *planOptions) show(ctx context.Context, env cli.Env, snapshot *git.Snaps
 	if err != nil {
 		return cli.BadInput(rendered.Private.ScrubError(withSkipped(err, rendered.Result, o.state.offline)))
 	}
-	from := snapshot.Ref
-	if snapshot.Commit != "" {
-		from = fmt.Sprintf("%s at commit %.12s", snapshot.Ref, snapshot.Commit)
+	from := rendered.ref
+	if rendered.commit != "" {
+		from = fmt.Sprintf("%s at commit %.12s", from, rendered.commit)
 	}
 	return o.print(env, from, rendered, graph.View())
 }
@@ -316,8 +339,12 @@ func (o *planOptions) existing(options gitops.Options) []manifests.ID {
 	return slices.Concat(gitops.IDs(options.BootstrapSecrets), o.plannedSecrets(), recovery.KeptSecrets(o.spec))
 }
 
-// plannedSecrets returns the bootstrap Secrets of the plan.
+// plannedSecrets returns the bootstrap Secrets of --bootstrap-secret and of the plan.
 func (o *repositoryFlags) plannedSecrets() (ids []manifests.ID) {
+	for _, s := range o.secrets {
+		namespace, name, _ := strings.Cut(s, "/")
+		ids = append(ids, manifests.ID{Kind: "Secret", Namespace: namespace, Name: name})
+	}
 	for _, s := range o.spec.BootstrapSecrets {
 		ids = append(ids, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name})
 	}

@@ -24,16 +24,18 @@ func NewRenderCommand(env cli.Env) *cobra.Command {
 	var showSecrets bool
 	var images imageFlags
 	cmd := &cobra.Command{
-		Use:   "render PLAN | -f FILE | --git URL_OR_DIR --path PATH",
+		Use:   "render [DIR | PLAN] | -f FILE | --git URL_OR_DIR --path PATH",
 		Short: "Print the objects that a run would apply, or check their images",
 		Long: `Print the objects that a run would apply to the workload cluster, as YAML documents or as one JSON
 List. Refloat masks the values of Secrets, and decrypted values wherever it recognizes them.
+
+` + readsDirectory + `
 
 --images lists the container images with their digests and users, and asks the registries whether a
 node could pull them. Refloat uses the pull Secrets in the manifests and in --bootstrap-file, and
 downloads no layers. With --offline, it asks only mirrors, such as those of --mirror.
 
-Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repository cannot be read;
+Exit codes: 0 done; 1 an image cannot be pulled, or DIR has errors; 2 wrong usage, or the repository cannot be read;
 3 no image failed, but some images, charts or sources could not be checked.`,
 		Example: `  refloat render --git . --path clusters/prod --offline -o json
   refloat render --images --git . --path clusters/prod --platform linux/arm64`,
@@ -48,19 +50,21 @@ Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repositor
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.lenient = images.enabled
-			snapshot, paths, err := o.open(cmd.Context(), env, args)
+			show := func(_ string, rendered *preview) error {
+				if images.enabled {
+					return images.show(cmd.Context(), env, o, rendered)
+				}
+				objects := slices.DeleteFunc(rendered.Objects, manifests.Object.NeverWritten)
+				return writeManifests(env.Out, o.output, rendered.printable(objects, showSecrets))
+			}
+			if o.inDirectory(env, args) {
+				return o.eachCluster(cmd, env, args, true, show)
+			}
+			rendered, err := o.read(cmd.Context(), env, args)
 			if err != nil {
 				return err
 			}
-			rendered, err := o.render(cmd.Context(), env, snapshot, paths)
-			if err != nil {
-				return err
-			}
-			if images.enabled {
-				return images.show(cmd.Context(), env, o, rendered, snapshot.Commit)
-			}
-			objects := slices.DeleteFunc(rendered.Objects, manifests.Object.NeverWritten)
-			return writeManifests(env.Out, o.output, rendered.printable(objects, showSecrets))
+			return show("", rendered)
 		},
 	}
 	flags := cmd.Flags()
@@ -75,10 +79,11 @@ Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repositor
 // preview is a repository as a run would render it.
 type preview struct {
 	*gitops.Result
-	commit  string
-	options gitops.Options
-	cluster []template.Source
-	changes []drill.Change
+	// ref and commit are empty for a working tree.
+	ref, commit string
+	options     gitops.Options
+	cluster     []template.Source
+	changes     []drill.Change
 }
 
 // render renders the manifests and prints the warnings.
@@ -110,7 +115,7 @@ func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *git.Sna
 		return nil, err
 	}
 	warnExpanded(env, rendered)
-	return &preview{Result: rendered, commit: snapshot.Commit, options: options, cluster: cluster.Objects, changes: changes}, nil
+	return &preview{Result: rendered, ref: snapshot.Ref, commit: snapshot.Commit, options: options, cluster: cluster.Objects, changes: changes}, nil
 }
 
 // printable returns the content of objects.

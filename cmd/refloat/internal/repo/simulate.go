@@ -51,7 +51,7 @@ run, and about rate limits that run out.`,
 			if (len(args) == 1) == (o.file != "") || len(args) > 1 {
 				return cli.UsageError("give a schedule name or -f FILE")
 			}
-			return cli.NotFile(args)
+			return cli.NotPath(args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in, err := o.read(cmd.Context(), env, args)

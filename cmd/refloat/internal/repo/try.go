@@ -69,15 +69,20 @@ not everything could be checked.`,
   helmfile template --include-crds | refloat try -`,
 		Args: o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			// The address of a base can contain a variable, and so send a Secret to the author of a pull request.
-			if !cmd.Flags().Changed("allow-remote-bases") {
-				o.lint.state.remoteBases = len(o.lint.state.bootstrapFiles) == 0
-			}
+			o.defaultRemoteBases(cmd)
 			return o.inWorkDir(cmd.Context(), env, func(ctx context.Context, r *tryCall) error { return r.try(ctx, args) })
 		},
 	}
 	o.addFlags(cmd)
 	return cmd
+}
+
+// defaultRemoteBases allows remote bases unless there are Secrets. The address of a base can contain a variable, and so
+// send a Secret to the author of a pull request.
+func (o *tryOptions) defaultRemoteBases(cmd *cobra.Command) {
+	if !cmd.Flags().Changed("allow-remote-bases") {
+		o.lint.state.remoteBases = len(o.lint.state.bootstrapFiles) == 0
+	}
 }
 
 func (o *tryOptions) checkArgs(_ *cobra.Command, args []string) error {
@@ -169,13 +174,7 @@ func (r *tryCall) try(ctx context.Context, args []string) (err error) {
 	if r.Smart() { // the verdicts say the same, and should fit on the screen
 		r.trial.Done = r.Progress
 	}
-	if r.trial.Tree, err = r.open(ctx, args); err != nil {
-		return cli.BadInput(err)
-	}
-	if err := r.prepare(); err != nil {
-		return cli.BadInput(err)
-	}
-	err = cli.BadInput(r.trial.Lint(ctx))
+	err = r.check(ctx, args)
 	if err == nil && !r.lintOnly && !r.init && ctx.Err() == nil {
 		err = r.drill(ctx)
 	}
@@ -189,6 +188,18 @@ func (r *tryCall) try(ctx context.Context, args []string) (err error) {
 		return r.writeConfig()
 	}
 	return r.finish()
+}
+
+// check finds the clusters of a directory and lints them.
+func (r *tryCall) check(ctx context.Context, args []string) (err error) {
+	defer r.Progress("")
+	if r.trial.Tree, err = r.open(ctx, args); err != nil {
+		return cli.BadInput(err)
+	}
+	if err := r.prepare(); err != nil {
+		return cli.BadInput(err)
+	}
+	return cli.BadInput(r.trial.Lint(ctx))
 }
 
 // interrupted prints the findings so far. It writes no reports, because they would lack the other clusters.
@@ -320,10 +331,7 @@ func (r *tryCall) finish() error {
 	if err := r.printVerdicts(out); err != nil {
 		return err
 	}
-	return cli.Verdict(
-		slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Failed),
-		slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Incomplete),
-	)
+	return verdict(r.trial.Clusters)
 }
 
 func (r *tryCall) printVerdicts(out io.Writer) error {

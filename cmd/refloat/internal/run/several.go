@@ -42,7 +42,7 @@ func (o *runOptions) onePlanOrMore(cmd *cobra.Command, args []string) error {
 	case cmd.Flags().Lookup("filename") == nil:
 		return nil
 	}
-	return cli.NotFile(args)
+	return cli.NotPath(args)
 }
 
 // planRequest is what a command does for one of several plans.
