@@ -17,3 +17,5 @@ spec:
     - path: examples/shop/clusters/dev
   objective:
     recoveryTime: 5m
+  access:   # who gets which role with refloat kubeconfig; the administrator of a sandbox is in this group
+    - {group: "system:masters", clusterRole: cluster-admin}

@@ -3,6 +3,7 @@ package cron
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,8 +26,9 @@ const (
 )
 
 var (
-	descriptors = []string{"@hourly", "@daily", "@midnight", "@weekly", "@monthly", "@yearly", "@annually"}
-	counts      = []string{"no field", "one field", "two fields", "three fields", "four fields", "five fields", "six fields", "seven fields"}
+	descriptors   = []string{"@hourly", "@daily", "@midnight", "@weekly", "@monthly", "@yearly", "@annually"}
+	beginsWithDay = regexp.MustCompile(`^(?i:mon|tue|wed|thu|fri|sat|sun)`)
+	counts        = []string{"no field", "one field", "two fields", "three fields", "four fields", "five fields", "six fields", "seven fields"}
 )
 
 // Parse accepts five fields (minute, hour, day of month, month, day of week), or one of @hourly,
@@ -44,7 +46,7 @@ func Parse(text string) (Expression, error) {
 	}
 	parts := strings.Fields(text)
 	clean := strings.Join(parts, " ")
-	if strings.Contains(clean, ":") {
+	if strings.Contains(clean, ":") || beginsWithDay.MatchString(clean) {
 		return parseList(clean)
 	}
 	normal, err := normalize(parts)

@@ -14,6 +14,7 @@ import (
 var refused = map[string]string{
 	"":                              "is empty; want five fields",
 	"   ":                           "is empty; want five fields",
+	"Mon-Fri 8pm":                   `"Mon-Fri 8pm" is not a list of times such as Mon-Thu 20:00`,
 	"* * * *":                       "has four fields; want five: minute hour day-of-month month day-of-week",
 	"* * * * * *":                   `cron "* * * * * *" has six fields; want five: minute hour day-of-month month day-of-week`,
 	"0 0 0 * * * * *":               "has 8 fields",

@@ -161,7 +161,7 @@ func TestPolicies(t *testing.T) {
 		"hold deleted with its namespace": {"refloat-holds", "holds", cleaner, all, "", ""},
 		"schedule, signed":                {"refloat-changed-by", "recoveryschedules", "ada", "", named("ada") + "spec: {suspend: true}", ""},
 		"schedule, unsigned":              {"refloat-changed-by", "recoveryschedules", "ada", "", "metadata: {}\nspec: {suspend: true}", ""},
-		"schedule, signed by another":     {"refloat-changed-by", "recoveryschedules", "ada", "", named("bob") + "spec: {suspend: true}", "must be the user who makes this change: ada"},
+		"schedule, signed by another":     {"refloat-changed-by", "recoveryschedules", "ada", "", named("bob") + "spec: {suspend: true}", "must be the user who makes this change: ada. Set it in metadata.annotations"},
 		"schedule edited, old name":       {"refloat-changed-by", "recoveryschedules", "ada", named("bob") + "spec: {}", named("bob") + "spec: {suspend: true}", "must be the user"},
 		"schedule as it was":              {"refloat-changed-by", "recoveryschedules", "ada", named("bob") + "spec: {}", named("bob") + "spec: {}", ""},
 		"schedule, name taken away":       {"refloat-changed-by", "recoveryschedules", "ada", named("bob") + "spec: {}", "metadata: {}\nspec: {}", "must stay as it is"},

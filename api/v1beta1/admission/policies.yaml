@@ -109,7 +109,7 @@ spec:
       expression: "variables.promoted[0] != variables.promoted[1] && variables.promoted[0] != 'none'"
   validations:
     - expression: "!variables.changed || variables.by == request.userInfo.username || variables.by == '' && !variables.guarded"
-      messageExpression: "'the annotation refloat.dev/changed-by must be the user who makes this change: ' + request.userInfo.username"
+      messageExpression: "'the annotation refloat.dev/changed-by must be the user who makes this change: ' + request.userInfo.username + '. Set it in metadata.annotations, or install Refloat with changedBy: true'"
     - expression: "variables.changed || variables.by == variables.was || variables.by == request.userInfo.username"
       messageExpression: "'the annotation refloat.dev/changed-by must stay as it is, or be the user who makes this change: ' + request.userInfo.username"
     - expression: "!variables.promotes || variables.promoter == request.userInfo.username || variables.promoter == '' && !variables.guarded"

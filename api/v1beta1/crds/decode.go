@@ -1,6 +1,7 @@
 package crds
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -8,9 +9,11 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -21,7 +24,7 @@ import (
 // refuses unknown fields, a missing name, and the annotation that no longer snoozes.
 func Decode(document []byte, into metav1.Object) error {
 	if err := yamldoc.Decode(document, into); err != nil {
-		return err
+		return cmp.Or(wrongDuration(document), err)
 	}
 	if into.GetName() == "" {
 		return errors.New("metadata.name is missing")
@@ -31,6 +34,33 @@ func Decode(document []byte, into metav1.Object) error {
 			keys.AnnotationSnoozeUntil)
 	}
 	return nil
+}
+
+// errDuration ends the error for a duration that Go cannot parse. Unlike flags, the API has no days and weeks.
+var errDuration = errors.New("use the units h, m and s, such as 24h for a day")
+
+// wrongDuration returns an error with the field of an invalid duration, which the error of the decoder lacks; else nil.
+func wrongDuration(document []byte) error {
+	var object struct {
+		Kind string
+		Spec any
+	}
+	_ = yaml.Unmarshal(document, &object) // the caller has that error
+	schema, err := SpecOf(object.Kind)
+	if err == nil {
+		err = checkValues("spec", object.Spec, *schema)
+	}
+	if errors.Is(err, errDuration) {
+		return err
+	}
+	return nil
+}
+
+// isDuration reports whether a schema is that of a duration. Each has a rule, so that the API server parses it.
+func isDuration(schema apiextensionsv1.JSONSchemaProps) bool {
+	return slices.ContainsFunc(schema.XValidations, func(r apiextensionsv1.ValidationRule) bool {
+		return strings.Contains(r.Rule, "duration(self)")
+	})
 }
 
 var planSchema = sync.OnceValues(func() (*apiextensionsv1.JSONSchemaProps, error) { return SpecOf("RecoveryPlan") })
@@ -63,6 +93,9 @@ func checkValues(at string, value any, schema apiextensionsv1.JSONSchemaProps) e
 		freeText := strings.HasSuffix(at, ".reason") // it can begin with an image such as postgres:16@sha256:…
 		if !freeText && Credentials.MatchString(value) {
 			return fmt.Errorf("%s must not contain credentials. Put them into a Secret and set secretRef", at)
+		}
+		if _, err := time.ParseDuration(value); err != nil && isDuration(schema) {
+			return fmt.Errorf("%s is %.40q; %w", at, value, errDuration)
 		}
 		var allowed []string
 		for _, one := range schema.Enum {

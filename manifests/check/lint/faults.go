@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
@@ -59,6 +60,8 @@ func fileFaults(c *checker) {
 			out.Fix = f.Fix
 		case name == manifests.NotChecked:
 			out.Fix = uncheckedFix(obstacle)
+		case errors.As(f.Err, new(*render.MissingPathError)):
+			out.Why, out.Fix = "A new cluster would get nothing from this path.", "Correct the path, or commit its files."
 		case unfetched:
 			out.Fix = "Check the address, name and version of the chart, and its credentials."
 		case errors.As(f.Err, new(*helm.TemplateError)):

@@ -172,7 +172,7 @@ func FindPlan(ctx context.Context, c client.Client, namespace, name string) (*v1
 	plan := &v1beta1.RecoveryPlan{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, plan); err != nil {
 		if apierrors.IsNotFound(err) {
-			return nil, UsageError("plan %q not found in namespace %q. List plans: refloat get plans", name, namespace)
+			return nil, UsageError("plan %q not found in namespace %q. List plans: refloat get plans -A", name, namespace)
 		}
 		return nil, Explain(err, "read the plan")
 	}
@@ -192,7 +192,7 @@ func SelectPlans(ctx context.Context, c client.Client, namespace string, selecto
 			namespace, selector)
 	}
 	if len(list.Items) == 0 {
-		return nil, UsageError("no plans found in namespace %q. List plans: refloat get plans", namespace)
+		return nil, UsageError("no plans found in namespace %q. List plans: refloat get plans -A", namespace)
 	}
 	slices.SortFunc(list.Items, func(a, b v1beta1.RecoveryPlan) int { return strings.Compare(a.Name, b.Name) })
 	return list.Items, nil

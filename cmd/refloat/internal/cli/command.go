@@ -74,11 +74,21 @@ func noArgsOr(want string) cobra.PositionalArgs {
 	}
 }
 
+// usualNames has the commands that users know from other tools, with those that do the same here.
+var usualNames = map[string][]string{
+	"init":     {"'refloat try --init'", "'refloat cluster import'"},
+	"logs":     {"'refloat run watch'", "'refloat why'"},
+	"describe": {"'refloat status'", "'refloat why'"},
+}
+
 // suggestions returns the commands of this name anywhere in the tree, or else the subcommands of cmd
 // with a similar name.
 func suggestions(cmd *cobra.Command, name string) (names []string) {
 	if !cmd.HasSubCommands() {
 		return nil
+	}
+	if meant := usualNames[name]; meant != nil && !cmd.HasParent() {
+		return meant
 	}
 	for _, other := range Below(cmd.Root()) {
 		if other.Name() == name {

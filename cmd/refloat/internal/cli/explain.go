@@ -23,6 +23,9 @@ func Explain(err error, doing string) error {
 	case meta.IsNoMatchError(err),
 		apierrors.IsNotFound(err) && strings.Contains(err.Error(), "the server could not find the requested resource"):
 		return fmt.Errorf("%s: the cluster does not serve Refloat's API. Is it the management cluster, and is Refloat installed?", doing)
+	case missingNamespace(err) != "":
+		return UsageError("%s: namespace %q does not exist. Correct metadata.namespace or -n, or create it: kubectl create namespace %[2]s",
+			doing, missingNamespace(err))
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
 		return UsageError("%s: %w", doing, err)
 	case errors.Is(err, context.Canceled):
@@ -33,6 +36,15 @@ func Explain(err error, doing string) error {
 	default:
 		return fmt.Errorf("%s: %w", doing, err)
 	}
+}
+
+// missingNamespace returns the name of the namespace whose absence is the error; else "".
+func missingNamespace(err error) string {
+	status, ok := errors.AsType[*apierrors.StatusError](err)
+	if ok && apierrors.IsNotFound(err) && status.ErrStatus.Details != nil && status.ErrStatus.Details.Kind == "namespaces" {
+		return status.ErrStatus.Details.Name
+	}
+	return ""
 }
 
 // refusedBy returns the part of an error with the address that refused the connection.

@@ -30,9 +30,9 @@ import (
 
 type lintOptions struct {
 	repositoryFlags
-	failOn  string
-	rules   bool
-	output  string
+	failOn string
+	rules  bool
+	output string
 }
 
 // NewLintCommand returns refloat lint.

@@ -38,7 +38,7 @@ type repositoryFlags struct {
 	file  string
 	// secrets are the values of --bootstrap-secret.
 	secrets []string
-	state stateFlags
+	state   stateFlags
 
 	// plan is nil with --git.
 	plan *v1beta1.RecoveryPlan

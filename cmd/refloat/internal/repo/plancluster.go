@@ -34,6 +34,9 @@ func clusterPath(
 		o.Decrypt = gitops.Closed{} // the keys are in the cluster, and the checks need only names
 	}
 	rendered, err := engine.RenderCluster(ctx, snapshot, request, o)
+	if errors.As(err, new(*render.MissingPathError)) {
+		return nil, fmt.Errorf("spec.cluster.path: %w", err)
+	}
 	if err != nil {
 		return nil, err
 	}

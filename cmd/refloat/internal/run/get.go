@@ -54,6 +54,8 @@ use kubectl get. 'refloat status' shows the state of the clusters.`,
 			switch noun := args[0]; {
 			case noun == "points":
 				return getPoints(cmd.Context(), env, o)
+			case noun == "clusters" || noun == "cluster":
+				return cli.UsageError("unknown resource %q; did you mean 'refloat status'? It lists the clusters of all plans", noun)
 			case resources[noun] == "":
 				return cli.UsageError("unknown resource %q. Use: %s", noun, strings.Join(nouns, ", "))
 			case o.all && o.name != "":
@@ -110,10 +112,19 @@ func getObjects(ctx context.Context, env cli.Env, noun string, o getOptions) err
 		return fmt.Errorf("read the table of %s: %w", noun, err)
 	}
 	if len(table.Rows) == 0 {
-		env.Say("no %s found in %s", noun, describeNamespace(namespace))
+		sayNone(env, noun, namespace)
 		return nil
 	}
 	return cli.WriteTable(env.Out, rowsOf(table, o.all))
+}
+
+// sayNone says that a list is empty, and how to look further.
+func sayNone(env cli.Env, noun, namespace string) {
+	hint := ". For all namespaces, add -A"
+	if namespace == metav1.NamespaceAll {
+		hint = ""
+	}
+	env.Say("no %s found in %s%s", noun, describeNamespace(namespace), hint)
 }
 
 func describeNamespace(namespace string) string {

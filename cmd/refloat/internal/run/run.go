@@ -212,14 +212,13 @@ func startPlan(ctx context.Context, env cli.Env, c client.WithWatch, plan *v1bet
 		}
 	}
 	down := op.confirm && request.Down(ctx, c, plan)
-	switch unconfirmed := down && o.confirmed == ""; {
+	unconfirmed := down && o.confirmed == ""
+	switch {
 	case unconfirmed && op.operation == v1beta1.OperationTeardown:
 		env.Say("cluster %s does not exist; nothing was changed. To delete objects that it left behind, add --confirm %[1]s",
 			plan.Spec.Cluster.Name)
 		return nil
-	case unconfirmed:
-		// The run gets no UID, so it fails if the cluster appears before it starts.
-		env.Say("cluster %s does not exist; creating it", plan.Spec.Cluster.Name)
+	case unconfirmed: // the run gets no UID, so it fails if the cluster appears before it starts
 	case op.confirm:
 		var err error
 		if op.expect, err = request.Expect(ctx, c, plan); err != nil {
@@ -238,17 +237,19 @@ func startPlan(ctx context.Context, env cli.Env, c client.WithWatch, plan *v1bet
 			env.Say("cluster %s does not exist; the run only deletes objects that it left behind", plan.Spec.Cluster.Name)
 		}
 	}
-	if o.file == "" {
-		return requestRun(ctx, env, c, plan, op, o)
-	}
-	if op.operation == v1beta1.OperationDrill { // it leaves the stored plan as it is
+	if o.file != "" && op.operation == v1beta1.OperationDrill { // it leaves the stored plan as it is
 		return drillFile(ctx, env, c, plan, op, o)
 	}
-	stored, err := writePlan(ctx, env, c, plan, o.file)
-	if err != nil {
-		return err
+	if o.file != "" {
+		var err error
+		if plan, err = writePlan(ctx, env, c, plan, o.file); err != nil {
+			return err
+		}
 	}
-	return requestRun(ctx, env, c, stored, op, o)
+	if unconfirmed {
+		env.Say("cluster %s does not exist; creating it", plan.Spec.Cluster.Name)
+	}
+	return requestRun(ctx, env, c, plan, op, o)
 }
 
 // requestRun creates the run and watches it.

@@ -90,7 +90,7 @@ func showStatus(ctx context.Context, env cli.Env, c client.Reader, o statusOptio
 	}
 	env.Warn(all.Warnings)
 	if len(all.Clusters) == 0 {
-		env.Say("no plans found in %s", where)
+		sayNone(env, "plans", o.namespace)
 		return nil
 	}
 	return writeStatus(env.Out, all.Clusters, o.namespace == "", now)

@@ -46,7 +46,7 @@ qa     Down    tomorrow 08:00 CET   not known     8m2s (3d ago)   -
 `},
 		{statusOptions{plans: []string{"qa"}}, "NOTE\nfleet       qa     Down"},
 		{statusOptions{output: "json"}, `"at": "2026-12-02T07:00:00Z"`},
-		{statusOptions{namespace: "other"}, `no plans found in namespace "other"`},
+		{statusOptions{namespace: "other"}, `no plans found in namespace "other". For all namespaces, add -A`},
 		{statusOptions{plans: []string{"nope"}}, `plan "nope" not found in any namespace`},
 	} {
 		var out strings.Builder
