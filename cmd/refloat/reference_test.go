@@ -49,6 +49,7 @@ func TestReference(t *testing.T) {
 }
 
 func describeCommand(w io.Writer, cmd *cobra.Command) {
+	prepareHelp(cmd)
 	parts := []string{"Usage: " + cmd.UseLine(), cmd.Long, cmd.Example, cmd.LocalFlags().FlagUsages()}
 	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 	fmt.Fprintf(w, "\n## %s\n\n%s.\n\n```text\n%s\n```\n", cmd.CommandPath(), cmd.Short, strings.TrimSpace(strings.Join(parts, "\n\n")))

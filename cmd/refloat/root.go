@@ -67,6 +67,11 @@ the objective was missed, or a recovery point took the place of the commit.`
 	root.SetOut(env.Out)
 	root.SetErr(env.Err)
 	root.SetFlagErrorFunc(cli.WrongFlag)
+	help := root.HelpFunc()
+	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
+		prepareHelp(cmd)
+		help(cmd, args)
+	})
 	root.Version = release.Version()
 	root.SetVersionTemplate("refloat {{.Version}}\n")
 	root.Flags().Bool("version", false, "print the version") // cobra would add -v, which means --verbose

@@ -28,8 +28,6 @@ func NewImportCommand(env cli.Env) *cobra.Command {
 		Long: `Write a RecoveryPlan for an existing Cluster to standard output, and list what is missing before
 Refloat can rebuild it. If Flux or Argo CD applies the Cluster, Refloat takes the repository and the
 paths from there. Paths can use ${CLUSTER_NAME}. Nothing is changed without --adopt.`,
-		Example: `  refloat cluster import dev -n fleet > plan.yaml
-  refloat cluster import --all -n fleet --git https://git.example.com/fleet.git --cluster-path 'clusters/${CLUSTER_NAME}' --path apps`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 || o.all == (len(args) == 1) {
 				return cli.UsageError("cluster import needs the name of one Cluster, or --all")

@@ -43,8 +43,6 @@ cluster of the plan, also after a rebuild or a failover. With the name of a dril
 You get the roles that spec.access of the plan gives to your groups on the management cluster, with
 tokens that last ten minutes. kubectl runs Refloat to renew them. Refloat then starts a forwarder
 on loopback, which follows the address and the CA of the cluster, and ends after ten idle minutes.`,
-		Example: `  refloat kubeconfig dev -n fleet
-  kubectl --context refloat/fleet/dev get pods`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if o.stop || o.forward {
 				return cli.NoArgs(cmd, args)

@@ -35,8 +35,7 @@ to read the Secrets of the plan's namespace, or the key of the store.
 
 Exit codes: 0 nothing would be lost, or all of it is waived; 1 something would be lost;
 2 wrong usage; 3 unknown.`,
-		Example: "  refloat loss dev\n  refloat loss dev --snapshot last -o yaml >scratch.yaml",
-		Args:    cli.OneArg("the name of a plan. List plans: refloat get plans"),
+		Args: cli.OneArg("the name of a plan. List plans: refloat get plans"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if snapshots.list || snapshots.query != (point.SnapshotQuery{}) {
 				return cli.OrUnknown(snapshots.show(cmd.Context(), env, args[0], output))

@@ -37,9 +37,6 @@ time zone of your terminal. spec.teardown.maxSnooze of the schedule limits the d
 
 The teardown runs when the snooze ends, unless the next rebuild is due. --cancel ends all snoozes of the
 cluster now; those of other users need the right to override holds.`,
-		Example: `  refloat snooze dev-1 --for 3h
-  refloat snooze -l team=shop --until 23:00 --reason "release night"
-  refloat snooze dev-1 --cancel`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			now := time.Now()
 			until, err := o.end(now)

@@ -16,8 +16,7 @@ func newManifestsCommand(env cli.Env) *cobra.Command {
 		Long: `Print the controller, its accounts, the CRDs, the admission policies and a volume for recovery
 points, in the namespace refloat-system. This needs no cluster. For other settings, use the Helm
 chart, or patch the output with kustomize.`,
-		Example: "  refloat management manifests --image registry.example.com/refloat:v1.0.0 | kubectl apply --server-side -f -",
-		Args:    cli.NoArgs,
+		Args: cli.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			if image == "" {
 				return cli.UsageError("--image is required. To build an image: make image")

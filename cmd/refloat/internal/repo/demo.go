@@ -50,9 +50,6 @@ If a finding names a flag that demo does not have, use refloat try.
 
 Exit codes: 0 every run succeeded; 1 a step failed; 2 wrong usage; 3 interrupted before the
 end; 5 the drill missed its objective.`,
-		Example: `  refloat demo
-  refloat demo --web
-  refloat demo ~/fleet --path clusters/dev`,
 		Args: func(_ *cobra.Command, args []string) error {
 			switch {
 			case len(args) > 1:

@@ -50,9 +50,6 @@ The annotation ` + keys.AnnotationLintIgnore + `: RULE[,RULE] of an object disab
 
 Exit codes: 0 no finding at or above --fail-on; 1 findings; 2 wrong usage, or the repository
 cannot be read; 3 no such finding, but charts or other sources could not be read.`,
-		Example: `  refloat lint --git . --path deploy
-  refloat lint --git https://git.example.com/platform/fleet.git --ref main --path clusters/dev/state -o sarif
-  refloat lint -f plan.yaml --fail-on warning`,
 		Args: o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if o.rules {

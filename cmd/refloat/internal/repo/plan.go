@@ -100,8 +100,6 @@ func NewPlanCommand(env cli.Env) *cobra.Command {
 object with what it waits for, and why. Nothing is changed.
 
 ` + readsDirectory,
-		Example: `  refloat plan --git https://git.example.com/platform/fleet.git --ref main --path clusters/dev/state
-  refloat plan --git . --path deploy`,
 		Args: o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if o.inDirectory(env, args) {

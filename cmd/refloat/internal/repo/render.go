@@ -37,8 +37,6 @@ downloads no layers. With --offline, it asks only mirrors, such as those of --mi
 
 Exit codes: 0 done; 1 an image cannot be pulled, or DIR has errors; 2 wrong usage, or the repository cannot be read;
 3 no image failed, but some images, charts or sources could not be checked.`,
-		Example: `  refloat render --git . --path clusters/prod --offline -o json
-  refloat render --images --git . --path clusters/prod --platform linux/arm64`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if cmd.Flags().Changed("platform") && !images.enabled {
 				return cli.UsageError("--platform requires --images")

@@ -45,8 +45,6 @@ The times are when runs are due. A run can start later if it waits in the queue.
 A schedule in a file needs no cluster. The file can also contain plans, holds, more schedules and the
 ConfigMap with holidays. With --plan FILE, Refloat also warns about CronJobs and backups that never
 run, and about rate limits that run out.`,
-		Example: `  refloat schedule simulate -f office-hours.yaml --from 2026-12-07 --days 7 --skipped
-  refloat schedule simulate -f office-hours.yaml --calendar holidays.ics -o json`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if (len(args) == 1) == (o.file != "") || len(args) > 1 {
 				return cli.UsageError("give a schedule name or -f FILE")

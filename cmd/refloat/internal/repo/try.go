@@ -63,10 +63,6 @@ For a tool that Refloat does not run, pass its output: on standard input with -,
 
 Exit codes: 0 yes; 1 no; 2 wrong usage, or the repository cannot be read; 3 no error found, but
 not everything could be checked.`,
-		Example: `  refloat try
-  refloat try --path clusters/staging
-  refloat try --lint-only --base origin/main
-  helmfile template --include-crds | refloat try -`,
 		Args: o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.defaultRemoteBases(cmd)

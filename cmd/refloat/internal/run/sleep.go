@@ -25,8 +25,7 @@ approval. The plan needs a schedule with a teardown. Your own snoozes end.
 The next rebuild of the schedule brings the cluster back, or 'refloat wake'.
 
 ` + waitsForRun,
-		Example: "  refloat sleep dev-1",
-		Args:    cli.OneArg("the name of a plan"),
+		Args: cli.OneArg("the name of a plan"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, plan, err := env.Plan(cmd.Context(), args[0])
 			if err != nil {

@@ -82,8 +82,6 @@ func newSandboxRegistry(env cli.Env) *cobra.Command {
 		Long: `Serve images on loopback until Ctrl-C. FILE is an archive of docker save, or a statically linked
 program that becomes the entry point of the image. Other tools can push images, too. Refloat
 removes all images at the end.`,
-		Example: `  refloat sandbox registry example.com/hello:1=hello.tar &
-  refloat try --nodes containers --image-mirror example.com=127.0.0.1:5000`,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			loaded := make(chan struct{})
 			r, err := registry.Start(cmd.Context(), address, registry.Until(loaded))
