@@ -167,10 +167,10 @@ type InUsePolicy struct {
 	//
 	// +optional
 	Leases bool `json:"leases,omitempty"`
-	// WritesWithin counts a cluster as in use if a user changed an object within this time, for
-	// example with kubectl.
+	// WritesWithin counts a cluster as in use if a user changed an object within this time, for example with kubectl.
 	//
 	// +optional
+	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s')",message="must be a duration such as 30m or 24h"
 	WritesWithin *metav1.Duration `json:"writesWithin,omitempty"`
 	// Postpone is how long to wait before Refloat checks again.
 	//

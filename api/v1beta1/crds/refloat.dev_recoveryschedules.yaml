@@ -476,10 +476,13 @@ spec:
                           rule: duration(self) >= duration('1m') && duration(self)
                             <= duration('24h')
                       writesWithin:
-                        description: |-
-                          WritesWithin counts a cluster as in use if a user changed an object within this time, for
-                          example with kubectl.
+                        description: WritesWithin counts a cluster as in use if a
+                          user changed an object within this time, for example with
+                          kubectl.
                         type: string
+                        x-kubernetes-validations:
+                        - message: must be a duration such as 30m or 24h
+                          rule: duration(self) >= duration('0s')
                     type: object
                     x-kubernetes-validations:
                     - message: set at least one of jobs, leases and writesWithin
