@@ -14,7 +14,6 @@ import (
 var refused = map[string]string{
 	"":                              "is empty; want five fields",
 	"   ":                           "is empty; want five fields",
-	"Mon-Fri 8pm":                   `"Mon-Fri 8pm" is not a list of times such as Mon-Thu 20:00`,
 	"* * * *":                       "has four fields; want five: minute hour day-of-month month day-of-week",
 	"* * * * * *":                   `cron "* * * * * *" has six fields; want five: minute hour day-of-month month day-of-week`,
 	"0 0 0 * * * * *":               "has 8 fields",
@@ -231,4 +230,10 @@ func FuzzParse(f *testing.F) {
 			t.Errorf("%q: read again %v %v", text, again, err)
 		}
 	})
+}
+
+func TestADayWithoutAClockTimeIsNoCron(t *testing.T) {
+	if _, err := Parse("Mon-Fri 8pm"); err == nil || !strings.Contains(err.Error(), "is not a list of times such as Mon-Thu 20:00") {
+		t.Error(err)
+	}
 }

@@ -118,8 +118,7 @@ func newStoreKeyCommand(env cli.Env) *cobra.Command {
 		Use: "store-key", Short: "Print the key of the store, in the pod of the controller",
 		Long: "Print the private key in the file $REFLOAT_STORE_KEY. Recovery points cannot be read without it,\n" +
 			"so keep a copy outside of the management cluster.",
-		Example: "  " + storeKeyCommand,
-		Args:    cli.NoArgs,
+		Args: cli.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			content, err := os.ReadFile(os.Getenv("REFLOAT_STORE_KEY"))
 			if err != nil {

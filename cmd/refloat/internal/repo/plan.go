@@ -64,7 +64,7 @@ func (o *repositoryFlags) checkSource(args []string) error {
 	case len(args) > 0 && o.git+o.file != "", o.git != "" && o.file != "":
 		return cli.UsageError("give only one of these: an argument, -f FILE, or --git")
 	case o.git != "" && len(o.paths) == 0:
-		return cli.UsageError("--git requires --path. To let Refloat find the clusters, give the directory as an argument")
+		return cli.UsageError("--path is required with --git. To let Refloat find the clusters, give the directory as an argument")
 	case o.git == "" && o.ref != "":
 		return cli.UsageError("--ref requires --git")
 	}

@@ -35,7 +35,7 @@ func clusterPath(
 	}
 	rendered, err := engine.RenderCluster(ctx, snapshot, request, o)
 	if errors.As(err, new(*render.MissingPathError)) {
-		return nil, fmt.Errorf("spec.cluster.path: %w", err)
+		return nil, fmt.Errorf("wrong spec.cluster.path: %w", err)
 	}
 	if err != nil {
 		return nil, err

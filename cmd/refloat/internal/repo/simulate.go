@@ -81,10 +81,15 @@ run, and about rate limits that run out.`,
 // readManifests warns about what the schedules use up or never reach in the repository of a plan. For a stored
 // plan, the simulation has repeated that from the last check.
 func (o *simulateOptions) readManifests(ctx context.Context, env cli.Env, in []simulation.Schedule, file string) error {
-	_, checked, err := (&lintOptions{file: file}).check(ctx, env)
+	plan, err := cli.ReadPlanFile(file)
 	if err != nil {
 		return err
 	}
+	_, checked, err := (&lintOptions{file: file, plan: plan}).check(ctx, env)
+	if err != nil {
+		return err
+	}
+	env.Warn(checked.Warnings)
 	if checked.Expanded == nil || checked.Report.Unchecked() != "" {
 		env.Say("warning: not all manifests were read. To see why: refloat lint -f %s", file)
 	}

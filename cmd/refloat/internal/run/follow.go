@@ -219,8 +219,10 @@ func showReport(ctx context.Context, env cli.Env, c client.Client, run *v1beta1.
 // nameNotes shows the first notes of the report, or all with -v: a successful run may have skipped parts of the
 // repository.
 func nameNotes(env cli.Env, run *v1beta1.RecoveryRun, notes []string) {
-	const few = 2
-	shown := len(notes)
+	few, shown := 2, len(notes)
+	if p := run.Status.Pinned; p != nil && p.Suspension != nil { // the first notes are about the recovery point, and the user must act
+		few = 5
+	}
 	if shown > few+1 && !env.Verbose() {
 		shown = few
 	}
