@@ -1,9 +1,6 @@
 package manifests
 
-import (
-	"strings"
-	"time"
-)
+import "time"
 
 // Unit is a part of the repository that is rendered on its own: a state path, or the source of
 // a Flux or Argo CD object. Object.Origin contains the unit that rendered the object.
@@ -59,10 +56,10 @@ type Dependency struct {
 // ReasonIn returns the reason for use outside of the unit that has the dependency. If it is only a field, it gets
 // the name of that unit.
 func (d Dependency) ReasonIn(unit string) string {
-	if strings.Contains(d.Reason, " ") {
-		return d.Reason
+	if d.Reason == "spec.dependsOn" || d.Reason == "spec.steps" {
+		return d.Reason + " of " + unit
 	}
-	return d.Reason + " of " + unit
+	return d.Reason
 }
 
 // Readiness defines when a unit is ready. All its objects must have been accepted in any case.
