@@ -29,7 +29,7 @@ type reportOptions struct {
 	file, dir        string
 	since, operation string
 	selector         string
-	all, verbose     bool
+	all              bool
 	store            cli.StoreFlags
 }
 
@@ -47,11 +47,6 @@ finished run. With -l, it prints one report for the newest run of each plan with
 times. With the store and its key, it needs no management cluster, and checks the signature of each
 report and its link to the one before. With -o json or yaml, it prints the full reports.
 Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown.`,
-		Example: `  # The last run of plan shop, as a page to print
-  refloat report shop -o html >report.html
-
-  # All drills of a year
-  refloat report --since 2026-01-01 --operation drill`,
 		Args: o.check,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			name := optionalName(args)
@@ -72,7 +67,6 @@ Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown
 	flags.StringVar(&o.since, "since", "", "report on the runs since this date (UTC) or time, such as 2026-03-01")
 	flags.StringVar(&o.operation, "operation", "", "with --since, only this operation: "+strings.Join(reportedOperations, ", "))
 	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "with --since, list all namespaces")
-	flags.BoolVarP(&o.verbose, "verbose", "v", false, "show details")
 	o.store.Add(flags)
 	return cmd
 }
@@ -146,7 +140,7 @@ func reportRun(ctx context.Context, env cli.Env, o *reportOptions, name string) 
 		}
 		env.SayEach("written: %s", files)
 	}
-	if o.format != "" || o.verbose {
+	if o.format != "" || env.Verbose() {
 		return printReport(env.Out, o.format, r)
 	}
 	if err := report.SummaryOf(r).WriteText(env.Out); err != nil {
