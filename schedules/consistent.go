@@ -16,6 +16,9 @@ func Digest(spec *v1beta1.RecoveryScheduleSpec) string {
 	}
 	if spec.Rebuild != nil {
 		rebuild, readyBy = spec.Rebuild.Cron, spec.Rebuild.ReadyBy
+		if spec.Rebuild.Replace { // a queued run must not delete a cluster after this was removed
+			rebuild += " replace"
+		}
 	}
 	if spec.Drill != nil {
 		drill = spec.Drill.Cron

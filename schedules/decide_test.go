@@ -98,6 +98,10 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"a rebuild until the next teardown": {now: "2026-12-07 19:59", want: Request, due: "Rebuild 2026-12-07T08:00", results: []string{"Teardown Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 12:00") }},
 		"a longer deadline":                 {now: "2026-11-30 22:59", want: Request, spec: startingDeadline(3 * time.Hour)},
 		"no deadline for what is down":      {now: "2026-11-30 19:59", want: Request, spec: startingDeadline(time.Minute), seen: state(Down)},
+		"teardown left out": {
+			now: "2026-11-30 08:00", want: Record, results: []string{"Rebuild Unchanged"}, seen: state(Up),
+			spec: func(s *v1beta1.RecoveryScheduleSpec) { s.Teardown = nil },
+		},
 		"too late to recreate": {
 			now: "2026-11-30 09:01", want: Record, results: []string{"Rebuild Missed"}, spec: recreates, seen: state(Up),
 		},
@@ -218,7 +222,7 @@ func startingDeadline(d time.Duration) func(*v1beta1.RecoveryScheduleSpec) {
 }
 
 // recreates lets each rebuild delete the cluster first.
-func recreates(s *v1beta1.RecoveryScheduleSpec) { s.Teardown = nil }
+func recreates(s *v1beta1.RecoveryScheduleSpec) { s.Teardown, s.Rebuild.Replace = nil, true }
 
 func noticed(s *v1beta1.RecoveryScheduleSpec) { s.Teardown.Notice = within(15 * time.Minute) }
 

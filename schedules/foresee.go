@@ -21,7 +21,7 @@ type Life struct{ Created, Deleted time.Time }
 // one ends with the second time. A cluster that must be ready at a time counts from then.
 func (t *Timetable) Lives(from, until time.Time) (lives []Life) {
 	ends := v1beta1.DirectionRebuild
-	if t.Has(v1beta1.DirectionTeardown) {
+	if t.wakes {
 		ends = v1beta1.DirectionTeardown
 	}
 	for created, after := (time.Time{}), from; len(lives) < maxLives; {

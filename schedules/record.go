@@ -77,8 +77,16 @@ func (t *Timetable) Recall(
 	if last := o.Rebuild; last != nil && last.Result == v1beta1.TransitionFailed && !entry.ChangedAt.After(last.FinishedAt.Time) {
 		o.Failed, o.Fixed = last.FinishedAt.Time, becameRecoverable(plan, last)
 	}
+	if last := o.Teardown; last != nil && last.Reason == v1beta1.ReasonWouldLose && last.Attempts == 1 {
+		if entry.ChangedAt.Before(&last.StartedAt) { // otherwise a user has taken over, or the run got further
+			o.GaveWay[last.Run] = last.FinishedAt.Add(cleanUpTime)
+		}
+	}
 	return o
 }
+
+// cleanUpTime is how long users have to remove what refused a teardown, before it is repeated once.
+const cleanUpTime = time.Hour
 
 // becameRecoverable reports whether a check after a failed run says yes, and something has changed since
 // that run started: the verdict or the commit.

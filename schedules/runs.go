@@ -88,6 +88,9 @@ func recordResult(transition *v1beta1.Transition, run *v1beta1.RecoveryRun) {
 	if skipped := cmp.Or(s.FallbackDue(), run.Spec.Skipped); skipped != nil {
 		transition.Commit, transition.FallbackCause = skipped.Commit, skipped.Message
 	}
+	if s.Failure != nil && s.Failure.Reason == v1beta1.ReasonWouldLose {
+		transition.Reason = v1beta1.ReasonWouldLose
+	}
 	if s.Failure != nil && s.Failure.Reason == v1beta1.ReasonNotStarted {
 		transition.Outcome, transition.Message = v1beta1.OutcomeMissed, "the run could not start in time"
 	}

@@ -28,8 +28,7 @@ type Timetable struct {
 	inUse      *v1beta1.InUsePolicy
 	expected   time.Duration // of a rebuild if none was measured; 0 if not set
 	margin     time.Duration
-	// wakes is true when a rebuild only brings back a cluster after a teardown. It then keeps a
-	// cluster that is up.
+	// wakes is true when a rebuild keeps a cluster that is up.
 	wakes bool
 }
 
@@ -63,7 +62,7 @@ func Compile(spec *v1beta1.RecoveryScheduleSpec, exceptions Exceptions) (*Timeta
 	}
 	t := &Timetable{
 		zone: zone, directions: map[v1beta1.Direction]*direction{}, exceptions: exceptions,
-		deadline: orDefault(spec.StartingDeadline, defaultDeadline), wakes: spec.Teardown != nil,
+		deadline: orDefault(spec.StartingDeadline, defaultDeadline), wakes: spec.Rebuild == nil || !spec.Rebuild.Replace,
 	}
 	if spec.Calendar != nil {
 		t.excepts = spec.Calendar.Skips
@@ -187,6 +186,5 @@ func (t *Timetable) ReadyBy() bool {
 	return d != nil && d.readyBy
 }
 
-// Wakes reports whether a rebuild only brings back a cluster after a teardown, and keeps one that
-// exists.
+// Wakes reports whether a rebuild keeps a cluster that is up.
 func (t *Timetable) Wakes() bool { return t.wakes }

@@ -99,7 +99,10 @@ func (d *decider) paused(due Due) bool {
 	if !o.Now.Before(until) {
 		return false
 	}
-	d.postpone(due, until, "run "+last.Run+" has just ended and is repeated")
+	d.postpone(due, until, "run "+last.Run+" has ended and is repeated")
+	if due.Operation == v1beta1.DirectionTeardown && last.Reason == v1beta1.ReasonWouldLose {
+		d.goes = until
+	}
 	return true
 }
 
@@ -130,7 +133,7 @@ func (d *decider) deletes(due Due) bool {
 // replaces reports whether a rebuild is for a cluster that the schedule never takes down. Such a cluster may be in use
 // even if its last rebuild failed, for example because one object did not match.
 func (t *Timetable) replaces(o Observed, due Due) bool {
-	return due.Operation == v1beta1.DirectionRebuild && !t.wakes && o.State != Down
+	return due.Operation == v1beta1.DirectionRebuild && !t.Has(v1beta1.DirectionTeardown) && o.State != Down
 }
 
 // late reports whether the deadline for a deletion has passed. Time that the run had to wait does not count

@@ -52,6 +52,7 @@ type RecoveryScheduleList struct {
 // +kubebuilder:validation:XValidation:rule="has(self.teardown) || has(self.rebuild) || has(self.drill)",message="set at least one of teardown, rebuild and drill"
 // +kubebuilder:validation:XValidation:rule="!has(self.teardown) || !has(self.rebuild) || !has(self.rebuild.cron) || self.teardown.cron != self.rebuild.cron",message="teardown and rebuild are at the same time"
 // +kubebuilder:validation:XValidation:rule="!has(self.teardown) || !has(self.rebuild) || !has(self.rebuild.readyBy) || self.teardown.cron != self.rebuild.readyBy",message="teardown.cron and rebuild.readyBy are at the same time"
+// +kubebuilder:validation:XValidation:rule="!has(self.teardown) || !has(self.rebuild) || !has(self.rebuild.replace) || !self.rebuild.replace",message="rebuild.replace is for schedules without a teardown; remove one of them"
 type RecoveryScheduleSpec struct {
 	// PlanRef names one plan in the namespace of the schedule. Use either planRef or planSelector.
 	//
@@ -186,9 +187,8 @@ type InUsePolicy struct {
 	AtMost *metav1.Duration `json:"atMost,omitempty"`
 }
 
-// RebuildTimes sets when clusters are rebuilt. If the schedule also has a teardown, a rebuild
-// starts clusters that are down and does not change running ones. Otherwise, it deletes and
-// recreates them. A rebuild that leaves no working cluster is tried three times.
+// RebuildTimes sets when clusters are rebuilt. A rebuild starts clusters that are down, and does not
+// change running ones. A rebuild that leaves no working cluster is tried three times.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.cron) != has(self.readyBy)",message="set either cron (when to start) or readyBy (when to be ready)"
 type RebuildTimes struct {
@@ -213,6 +213,10 @@ type RebuildTimes struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('24h')",message="must be longer than 0s and at most 24h"
 	Expected *metav1.Duration `json:"expected,omitempty"`
+	// Replace also deletes and recreates clusters that are running. It is for schedules without a teardown.
+	//
+	// +optional
+	Replace bool `json:"replace,omitempty"`
 }
 
 // DrillTimes sets when plans are drilled. Holds do not stop drills, because drills do not change
@@ -247,18 +251,12 @@ type ExceptionCalendar struct {
 	//
 	// +optional
 	ExceptConfigMapRef *ConfigMapKeyReference `json:"exceptConfigMapRef,omitempty"`
-	// URL of a calendar. If it cannot be fetched, Refloat uses the last copy.
+	// URL of a calendar, fetched every six hours. If it cannot be fetched, Refloat uses the last copy.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^https?://[^ ]+$')",message="must start with https:// or http://"
 	URL string `json:"url,omitempty"`
-	// Refresh is how often the URL is fetched.
-	//
-	// +optional
-	// +kubebuilder:default="6h"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('5m') && duration(self) <= duration('168h')",message="must be between 5m and 168h"
-	Refresh *metav1.Duration `json:"refresh,omitempty"`
 	// Skips lists the operations that are skipped during events of the calendar.
 	//
 	// +optional

@@ -168,7 +168,7 @@ type Transition struct {
 	//
 	// +required
 	Outcome TransitionOutcome `json:"outcome"`
-	// Reason is Held or Snoozed if a user caused the outcome.
+	// Reason is Held or Snoozed if a user caused the outcome, and WouldLose if the run refused to lose something.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=64

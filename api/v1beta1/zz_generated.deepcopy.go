@@ -824,11 +824,6 @@ func (in *ExceptionCalendar) DeepCopyInto(out *ExceptionCalendar) {
 		*out = new(ConfigMapKeyReference)
 		**out = **in
 	}
-	if in.Refresh != nil {
-		in, out := &in.Refresh, &out.Refresh
-		*out = new(v1.Duration)
-		**out = **in
-	}
 	if in.Skips != nil {
 		in, out := &in.Skips, &out.Skips
 		*out = make([]Direction, len(*in))

@@ -63,7 +63,7 @@ func (c *Cluster) next(now time.Time) *Change {
 		if !c.Gone {
 			changes = append(changes, s.teardown(seen))
 		}
-		// Only a failback brings a replaced cluster back. A schedule without teardowns also recreates
+		// Only a failback brings a replaced cluster back. A schedule with rebuild.replace also recreates
 		// a cluster that is up.
 		if c.ActivePlan == "" && (c.Gone || !s.table.Wakes()) {
 			changes = append(changes, s.rebuild(seen))

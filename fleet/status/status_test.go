@@ -126,7 +126,7 @@ func TestBuild(t *testing.T) {
 		}}, "Up, , "},
 		"the earlier of two schedules": {changes{func(in *objects) {
 			in.Schedules = append(in.Schedules, v1beta1.RecoverySchedule{ObjectMeta: named("nightly"), Spec: v1beta1.RecoveryScheduleSpec{
-				PlanRef: &v1beta1.PlanReference{Name: "dev"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 15 * * *"},
+				PlanRef: &v1beta1.PlanReference{Name: "dev"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 15 * * *", Replace: true},
 			}})
 		}}, "Up, today 15:00, "},
 		"the rebuild already ran": {changes{down, func(in *objects) {

@@ -179,7 +179,8 @@ func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*reco
 	return fault.WithRemedy(
 		"see what would be lost, and who wrote it: "+list,
 		"commit the objects that you need to the repository (see docs/guides/loss.md)",
-		"or allow the loss: spec.teardown.disposable or spec.teardown.loss.waivers of plan "+plan), ""
+		"or allow the loss: spec.teardown.disposable or spec.teardown.loss.waivers of plan "+plan,
+		"or, for a development cluster that may lose everything, set spec.teardown.loss.policy to Warn"), ""
 }
 
 // WouldLose counts the losses that no rule excuses, and names the first ones with the manager that last wrote each.

@@ -21,8 +21,8 @@ const (
 	fetchAgain = 5 * time.Minute
 	// fetchAtOnce limits how many calendars are downloaded at the same time.
 	fetchAtOnce = 4
-	// defaultRefresh applies to schedules that were created without the API server's defaulting.
-	defaultRefresh = 6 * time.Hour
+	// fetchEvery is how often a calendar is fetched.
+	fetchEvery = 6 * time.Hour
 )
 
 // fetched keeps the last valid copy of each calendar with a URL.
@@ -67,11 +67,7 @@ func (f *fetched) get(
 	}
 	if !c.under && !now.Before(c.next) {
 		c.under = true
-		refresh := defaultRefresh
-		if spec.Refresh != nil {
-			refresh = spec.Refresh.Duration
-		}
-		go f.fetch(key, c, refresh)
+		go f.fetch(key, c)
 	}
 	version := fmt.Sprintf("%s %d", c.address, c.version)
 	if c.version > 0 {
@@ -89,7 +85,7 @@ func (f *fetched) forget(key client.ObjectKey) {
 	delete(f.byKey, key)
 }
 
-func (f *fetched) fetch(key client.ObjectKey, c *copied, refresh time.Duration) {
+func (f *fetched) fetch(key client.ObjectKey, c *copied) {
 	f.slots <- struct{}{}
 	defer func() { <-f.slots }()
 	ctx, cancel := context.WithTimeout(context.Background(), fetchTimeout)
@@ -100,7 +96,7 @@ func (f *fetched) fetch(key client.ObjectKey, c *copied, refresh time.Duration) 
 		parsed, err = calendar.Parse(data)
 	}
 	f.mu.Lock()
-	c.under, c.err, c.next = false, nil, f.now().Add(refresh)
+	c.under, c.err, c.next = false, nil, f.now().Add(fetchEvery)
 	c.version++
 	if err == nil {
 		c.calendar = parsed

@@ -2,12 +2,17 @@ package controller_test
 
 import (
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
+
+func withNotice(s *v1beta1.RecoveryScheduleSpec) {
+	s.Teardown.Notice = &metav1.Duration{Duration: 15 * time.Minute}
+}
 
 // wake brings the cluster up, with the hold of refloat wake --for.
 func (w *world) wake(until string) {
@@ -21,7 +26,7 @@ func (w *world) wake(until string) {
 
 func TestWakeEndsAtNight(t *testing.T) {
 	w := newWorld(t)
-	s := w.office(nil)
+	s := w.office(withNotice)
 	w.at("20:00", s)
 	w.finish()
 	w.at("21:00", s)
@@ -29,8 +34,9 @@ func TestWakeEndsAtNight(t *testing.T) {
 	w.at("21:01", s)
 	w.nextTeardown(s, "23:00")
 	w.emitted()
-	w.at("22:55", s)
+	w.at("22:45", s)
 	w.tells("will be deleted at 23:00")
+	w.at("22:58", s)
 	w.runs(1)
 	if again := w.again["dev"]; !again.Equal(w.time("23:00")) {
 		t.Errorf("to be called up at %s", again)
@@ -51,10 +57,38 @@ func TestWakeEndsAtNight(t *testing.T) {
 
 func TestWakeThatEndsByDayDeletesNothing(t *testing.T) {
 	w := newWorld(t)
-	s := w.office(nil)
+	s := w.office(withNotice)
 	w.wake("14:00")
 	w.at("13:00", s)
 	w.nextTeardown(s, "20:00")
 	w.at("14:00", s)
 	w.runs(0)
+}
+
+func TestRefusedTeardownIsRepeatedOnce(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(withNotice)
+	refuse := func(runs int) {
+		now := metav1.NewMicroTime(w.clock.Now())
+		for _, run := range w.runs(runs) {
+			if !run.Finished() {
+				run.Status.StartedAt, run.Status.FinishedAt = &now, &now
+				run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhasePreflight, Reason: v1beta1.ReasonWouldLose, Message: "a ConfigMap"}
+				w.must(w.c.Status().Update(t.Context(), &run))
+			}
+		}
+	}
+	w.at("20:00", s)
+	refuse(1)
+	w.at("20:01", s)
+	w.nextTeardown(s, "21:01")
+	w.emitted()
+	w.at("20:57", s)
+	w.tells("will be deleted at 21:01")
+	w.at("21:01", s)
+	refuse(2)
+	w.at("21:02", s)
+	w.at("22:02", s)
+	w.runs(2)
+	w.nextTeardown(s, "1 20:00")
 }

@@ -145,6 +145,9 @@ func (s Schedule) reason(due schedules.Due) string {
 		early := model.Duration(due.ReadyBy.Sub(due.Start).Round(time.Second))
 		text = fmt.Sprintf("ready by %s (starts %s early)", due.ReadyBy.In(zone).Format("15:04"), early)
 	}
+	if due.Operation == v1beta1.DirectionRebuild && s.Spec.Rebuild.Replace {
+		text += "; deletes a running cluster first"
+	}
 	switch due.Shift {
 	case cron.ShiftGap:
 		text += fmt.Sprintf("; %s does not exist in %s, so it runs when the clock jumps forward", due.Nominal, zone)

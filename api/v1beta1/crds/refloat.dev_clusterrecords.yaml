@@ -614,7 +614,8 @@ spec:
                             type: string
                           reason:
                             description: Reason is Held or Snoozed if a user caused
-                              the outcome.
+                              the outcome, and WouldLose if the run refused to lose
+                              something.
                             maxLength: 64
                             type: string
                           result:

@@ -99,14 +99,6 @@ spec:
                     - key
                     - name
                     type: object
-                  refresh:
-                    default: 6h
-                    description: Refresh is how often the URL is fetched.
-                    type: string
-                    x-kubernetes-validations:
-                    - message: must be between 5m and 168h
-                      rule: duration(self) >= duration('5m') && duration(self) <=
-                        duration('168h')
                   skips:
                     default:
                     - Rebuild
@@ -125,8 +117,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   url:
-                    description: URL of a calendar. If it cannot be fetched, Refloat
-                      uses the last copy.
+                    description: URL of a calendar, fetched every six hours. If it
+                      cannot be fetched, Refloat uses the last copy.
                     maxLength: 2048
                     type: string
                     x-kubernetes-validations:
@@ -379,6 +371,10 @@ spec:
                         *(?:(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?(?:,
                         *(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?)*
                         +)?(?:[01]?[0-9]|2[0-3]):[0-5][0-9] *,)+$'')'
+                  replace:
+                    description: Replace also deletes and recreates clusters that
+                      are running. It is for schedules without a teardown.
+                    type: boolean
                 type: object
                 x-kubernetes-validations:
                 - message: set either cron (when to start) or readyBy (when to be
@@ -533,6 +529,10 @@ spec:
             - message: teardown.cron and rebuild.readyBy are at the same time
               rule: '!has(self.teardown) || !has(self.rebuild) || !has(self.rebuild.readyBy)
                 || self.teardown.cron != self.rebuild.readyBy'
+            - message: rebuild.replace is for schedules without a teardown; remove
+                one of them
+              rule: '!has(self.teardown) || !has(self.rebuild) || !has(self.rebuild.replace)
+                || !self.rebuild.replace'
           status:
             description: Status is the observed state of a schedule. What it did for
               each cluster is in the ClusterRecord.
