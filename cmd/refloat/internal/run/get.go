@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -115,7 +116,7 @@ func getObjects(ctx context.Context, env cli.Env, noun string, o getOptions) err
 		sayNone(env, noun, namespace)
 		return nil
 	}
-	return cli.WriteTable(env.Out, rowsOf(table, o.all))
+	return cli.WriteTable(env.Out, rowsOf(table, o.all, time.Now()))
 }
 
 // sayNone says that a list is empty, and how to look further.
@@ -135,7 +136,8 @@ func describeNamespace(namespace string) string {
 }
 
 // rowsOf returns the header and the rows of a table, with the columns that kubectl shows by default.
-func rowsOf(table metav1.Table, namespaces bool) [][]string {
+// Times are in the zone of now.
+func rowsOf(table metav1.Table, namespaces bool, now time.Time) [][]string {
 	const maxCell = 300
 	rows := make([][]string, 1+len(table.Rows))
 	if namespaces {
@@ -154,7 +156,7 @@ func rowsOf(table metav1.Table, namespaces bool) [][]string {
 		for i, row := range table.Rows {
 			cell := none
 			if n < len(row.Cells) && row.Cells[n] != nil {
-				cell = text.Printable(fmt.Sprint(row.Cells[n]), maxCell)
+				cell = text.Printable(localTimes(fmt.Sprint(row.Cells[n]), now), maxCell)
 			}
 			rows[i+1] = append(rows[i+1], cell)
 		}

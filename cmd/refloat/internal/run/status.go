@@ -1,23 +1,18 @@
 package run
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -36,8 +31,9 @@ func NewStatusCommand(env cli.Env) *cobra.Command {
 		Use:        "status [PLAN...] | --web",
 		SuggestFor: []string{"ui"},
 		Short:      "Show which clusters are up, and until when",
-		Long: `Show one line for each cluster: whether it is up, until when, whether it can be rebuilt, how
-long its last drill or rebuild took, and what needs attention. Times are local.
+		Long: `Show one line for each cluster: whether it is up, until when, whether it can be rebuilt, and how
+long its last recovery took. Outages come first, with the next step. Notes and the hours and money
+that schedules have saved follow the table. -v adds commits and all findings. Times are local.
 
 --web serves a page with the clusters, their calendar and their runs, until you press Ctrl-C. Its
 buttons snooze, wake, drill and approve with the rights of your kubeconfig. The page is only for
@@ -85,48 +81,25 @@ func showStatus(ctx context.Context, env cli.Env, c client.Reader, o statusOptio
 	all.Clusters = slices.DeleteFunc(all.Clusters, func(c status.Cluster) bool {
 		return len(o.plans) > 0 && !slices.Contains(o.plans, c.Plan)
 	})
-	if o.output.Structured() {
-		return o.output.Write(env.Out, all)
+	view := statusView{namespaces: o.namespace == "", verbose: env.Verbose(), now: now}
+	for i := range all.Clusters {
+		view.clusters = append(view.clusters, &all.Clusters[i])
 	}
-	env.Warn(all.Warnings)
+	if o.output.Structured() {
+		return o.output.Write(env.Out, struct {
+			*status.Overview
+			Savings *status.Savings `json:"savings,omitempty"`
+		}{all, status.SavingsOf(view.clusters...)})
+	}
+	fmt.Fprint(env.Out, view.outages()) // before the warnings, which go to another stream
+	for _, warning := range all.Warnings {
+		env.Say("%s", wrap("warning: "+warning))
+	}
 	if len(all.Clusters) == 0 {
 		sayNone(env, "plans", o.namespace)
 		return nil
 	}
-	return writeStatus(env.Out, all.Clusters, o.namespace == "", now)
-}
-
-func writeStatus(w io.Writer, clusters []status.Cluster, namespaces bool, now time.Time) error {
-	var rows [][]string
-	line := func(cells ...string) {
-		if !namespaces {
-			cells = cells[1:]
-		}
-		rows = append(rows, cells)
-	}
-	line("NAMESPACE", "PLAN", "STATE", "UNTIL", "RECOVERABLE", "RECOVERY TIME", "NOTE")
-	recoverable := map[metav1.ConditionStatus]string{metav1.ConditionTrue: "yes", metav1.ConditionFalse: "no"}
-	for i := range clusters {
-		const maxNote = 100
-		c, until, took := &clusters[i], "-", "-"
-		if c.Next != nil {
-			until = status.When(c.Next.At, now) + c.Next.At.In(now.Location()).Format(" MST")
-		}
-		if c.LastDrill != nil {
-			took = fmt.Sprintf("%s (%s)",
-				recovery.WithLoss(status.Took(c.RecoveryTime()), recovery.LostWrites(c.LastDrill.Data())),
-				status.Ago(c.LastDrill.FinishedAt.Time, now))
-		}
-		rebuilt := cmp.Or(recoverable[c.Recoverable], "not known")
-		if e := c.RecoverableUntil; e != nil {
-			rebuilt = "yes (until " + verdict.Day(e.At.Time) + ")"
-		}
-		line(c.Namespace, c.Plan, string(c.State), until, rebuilt, took, cmp.Or(text.Line(c.Note(), maxNote), "-"))
-	}
-	var b bytes.Buffer
-	if err := cli.WriteTable(&b, rows); err != nil {
-		return err
-	}
-	_, err := w.Write(report.Printable(b.Bytes()))
+	parts := text.Without([]string{view.table(), view.notes(), view.savings()}, "")
+	_, err = env.Out.Write(report.Printable([]byte(strings.Join(parts, "\n"))))
 	return err
 }

@@ -40,11 +40,12 @@ func TestStatus(t *testing.T) {
 		options statusOptions
 		want    string
 	}{
-		{statusOptions{namespace: "fleet"}, `PLAN   STATE   UNTIL                RECOVERABLE   RECOVERY TIME   NOTE
-dev    Up      today 23:00 CET      not known     8m2s (3d ago)   held: load test` + "\ufffd" + `
-qa     Down    tomorrow 08:00 CET   not known     8m2s (3d ago)   -
-`},
-		{statusOptions{plans: []string{"qa"}}, "NOTE\nfleet       qa     Down"},
+		{statusOptions{namespace: "fleet"}, `PLAN   STATE   UNTIL                RECOVERABLE   RECOVERY
+dev    Up      today 23:00 CET      unknown       8m2s
+qa     Down    tomorrow 08:00 CET   unknown       8m2s
+
+dev: held: load test` + "\ufffd\n"},
+		{statusOptions{plans: []string{"qa"}}, "RECOVERY\nfleet/qa   Down"},
 		{statusOptions{output: "json"}, `"at": "2026-12-02T07:00:00Z"`},
 		{statusOptions{namespace: "other"}, `no plans found in namespace "other". For all namespaces, add -A`},
 		{statusOptions{plans: []string{"nope"}}, `plan "nope" not found in any namespace`},
@@ -62,14 +63,13 @@ qa     Down    tomorrow 08:00 CET   not known     8m2s (3d ago)   -
 func TestRecoverableColumn(t *testing.T) {
 	expiry := &v1beta1.Expiry{At: metav1.Date(2027, 3, 3, 12, 0, 0, 0, time.UTC)}
 	for want, cluster := range map[string]status.Cluster{
-		"yes":                    {Recoverable: metav1.ConditionTrue},
-		"yes (until 2027-03-03)": {Recoverable: metav1.ConditionTrue, RecoverableUntil: expiry},
-		"no":                     {Recoverable: metav1.ConditionFalse},
-		"not known":              {Recoverable: metav1.ConditionUnknown},
+		"yes":              {Recoverable: metav1.ConditionTrue},
+		"until 2027-03-03": {Recoverable: metav1.ConditionTrue, RecoverableUntil: expiry},
+		"no":               {Recoverable: metav1.ConditionFalse},
+		"unknown":          {Recoverable: metav1.ConditionUnknown},
 	} {
-		var out strings.Builder
-		if err := writeStatus(&out, []status.Cluster{cluster}, false, noon); err != nil || !strings.Contains(out.String(), "  "+want+"  ") {
-			t.Errorf("%v, want %q in:\n%s", err, want, out.String())
+		if got := (statusView{clusters: []*status.Cluster{&cluster}, now: noon}).table(); !strings.Contains(got, "  "+want+"  ") {
+			t.Errorf("want %q in:\n%s", want, got)
 		}
 	}
 }

@@ -54,7 +54,7 @@ func writeAnswer(w io.Writer, a why.Answer, zone *time.Location) error {
 		place = " in " + string(a.Phase)
 	}
 	out := fmt.Sprintf("%s of plan %s: %s%s\n\n", a.Operation, a.Plan, a.State, place)
-	out += "Why    " + a.Cause + "\n"
+	out += "Why    " + localTimes(a.Cause, time.Now().In(zone)) + "\n"
 	if a.Reason != "" {
 		out += "Reason " + a.Reason + "\n"
 	}

@@ -1,0 +1,177 @@
+package run
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/fleet/status"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/states"
+)
+
+const (
+	// maxOutages limits the outages above the table, and maxSharing the plans that a note names. -v shows all.
+	maxOutages = 3
+	maxSharing = 3
+	indent     = "  "
+)
+
+// statusView is the text of refloat status: the outages, a table, the notes and the savings.
+type statusView struct {
+	clusters            []*status.Cluster
+	namespaces, verbose bool
+	now                 time.Time
+}
+
+func (v statusView) name(c *status.Cluster) string {
+	if v.namespaces {
+		return c.Namespace + "/" + c.Plan
+	}
+	return c.Plan
+}
+
+func (v statusView) limit(short int) int {
+	if v.verbose {
+		return len(v.clusters)
+	}
+	return short
+}
+
+// outages returns the outages, the oldest first. A command has a line of its own, so that it can be copied.
+func (v statusView) outages() string {
+	down := slices.DeleteFunc(slices.Clone(v.clusters), func(c *status.Cluster) bool { return c.Outage == nil })
+	slices.SortStableFunc(down, func(a, b *status.Cluster) int { return a.Outage.Since.Compare(b.Outage.Since) })
+	var out strings.Builder
+	for i, c := range down {
+		if i == v.limit(maxOutages) {
+			out.WriteString(text.Count(len(down)-i, "more outage") + ": refloat status -v\n\n")
+			break
+		}
+		o := c.Outage
+		fmt.Fprintf(&out, "%s: %s is down since %s (%s)\n", states.Outage, v.name(c), localTime(o.Since, v.now), status.Ago(o.Since, v.now))
+		fmt.Fprintf(&out, "%s%s:\n%[1]s%[3]s\n\n", indent, o.Advice, o.Command)
+	}
+	return out.String()
+}
+
+func (v statusView) table() string {
+	rows := [][]string{{"PLAN", "STATE", "UNTIL", "RECOVERABLE", "RECOVERY"}}
+	answers := map[metav1.ConditionStatus]string{metav1.ConditionTrue: "yes", metav1.ConditionFalse: "no"}
+	for _, c := range v.clusters {
+		until, took, recoverable := "-", "-", cmp.Or(answers[c.Recoverable], "unknown")
+		if c.Next != nil {
+			until = localTime(c.Next.At, v.now)
+		}
+		if c.LastDrill != nil {
+			took = status.Took(c.RecoveryTime())
+		}
+		if e := c.RecoverableUntil; e != nil {
+			recoverable = "until " + verdict.Day(e.At.Time)
+		}
+		rows = append(rows, []string{v.name(c), string(c.State), until, recoverable, took})
+	}
+	var out bytes.Buffer
+	_ = cli.WriteTable(&out, rows) // a buffer does not fail
+	return out.String()
+}
+
+// notes returns each note once, after the plans that have it. Notes are wrapped and never cut, because they end with the fix.
+func (v statusView) notes() string {
+	var order []string
+	plans := map[string][]string{}
+	for _, c := range v.clusters {
+		for _, note := range v.notesOf(c) {
+			if plans[note] == nil {
+				order = append(order, note)
+			}
+			plans[note] = append(plans[note], v.name(c))
+		}
+	}
+	var out strings.Builder
+	for _, note := range order {
+		names := text.List(plans[note], v.limit(maxSharing), ", ")
+		out.WriteString(wrap(names+": "+localTimes(note, v.now)) + "\n")
+	}
+	return out.String()
+}
+
+func (v statusView) notesOf(c *status.Cluster) []string {
+	notes := []string{c.Note()}
+	if v.verbose {
+		notes = append(notes, v.details(c)...)
+	}
+	return text.Without(notes, "")
+}
+
+func (v statusView) details(c *status.Cluster) (details []string) {
+	if c.Commit != "" {
+		details = append(details, fmt.Sprintf("built from commit %.12s", c.Commit))
+	}
+	if last := c.LastDrill; last != nil {
+		took := recovery.WithLoss(status.Took(c.RecoveryTime()), recovery.LostWrites(last.Data()))
+		details = append(details, fmt.Sprintf("run %s (%s) recovered it in %s", last.Name, status.Ago(last.FinishedAt.Time, v.now), took))
+	}
+	if c.WhyUnknown != "" {
+		details = append(details, "unknown whether it can be rebuilt: "+c.WhyUnknown)
+	}
+	for _, f := range c.Blockers {
+		details = append(details, strings.ToLower(string(f.Severity))+": "+recovery.CauseFirst(f.Message))
+	}
+	if saved := status.SavingsOf(c); saved != nil {
+		details = append(details, "saved "+saved.String())
+	}
+	return details
+}
+
+func (v statusView) savings() string {
+	total := status.SavingsOf(v.clusters...)
+	if total == nil {
+		return ""
+	}
+	return wrap(fmt.Sprintf("Saved since %s: %s", total.Since.In(v.now.Location()).Format(time.DateOnly), total)) + "\n"
+}
+
+// word matches what wrap does not break: a word, or a command at the end that fits into a line.
+var word = regexp.MustCompile(`refloat [^,;.]{1,70}$|\S+`)
+
+// wrap fits a paragraph into the terminal, with a hanging indent.
+func wrap(paragraph string) string {
+	words := word.FindAllString(strings.Join(strings.Fields(paragraph), " "), -1)
+	lines := []string{words[0]}
+	for _, next := range words[1:] {
+		if last := &lines[len(lines)-1]; len(*last+" "+next) <= text.Columns {
+			*last += " " + next
+		} else {
+			lines = append(lines, indent+next)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// localTime returns a time in the zone of now, which it names: "today 20:00 CET".
+func localTime(t, now time.Time) string {
+	return status.When(t, now) + t.In(now.Location()).Format(" MST")
+}
+
+var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+Z`)
+
+// localTimes converts the times in a text from the API server, which are in UTC, so that all output has one zone.
+func localTimes(s string, now time.Time) string {
+	return timestamp.ReplaceAllStringFunc(s, func(found string) string {
+		t, err := time.Parse(time.RFC3339, found)
+		if err != nil {
+			return found
+		}
+		return localTime(t, now)
+	})
+}
