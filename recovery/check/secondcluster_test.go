@@ -83,6 +83,7 @@ func TestUnderSchedule(t *testing.T) {
 		if test.down != "" {
 			spec.Teardown = &v1beta1.TeardownTimes{Cron: v1beta1.CronExpression(test.down)}
 		}
+		spec.Rebuild.Replace = spec.Teardown == nil
 		table, err := schedules.Compile(spec, nil)
 		if err != nil {
 			t.Fatal(err)
