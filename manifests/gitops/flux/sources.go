@@ -122,8 +122,8 @@ func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
 	}
 	if e.Repository.OnServer() {
 		// It does not name the definition, so that all which use this source share one warning.
-		r.warnings = append(r.warnings, manifests.Warningf("GitRepository %s/%s (%s) is treated as this repository, although its URL is different",
-			o.GetNamespace(), o.GetName(), redact.URL(spec.URL)))
+		r.warnings = append(r.warnings, manifests.Warningf("GitRepository %s/%s (%s) is treated as this repository, "+
+			"although its URL is different", o.GetNamespace(), o.GetName(), redact.URL(spec.URL)))
 	}
 	return true
 }

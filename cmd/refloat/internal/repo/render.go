@@ -113,7 +113,9 @@ func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *git.Sna
 		return nil, err
 	}
 	warnExpanded(env, rendered)
-	return &preview{Result: rendered, ref: snapshot.Ref, commit: snapshot.Commit, options: options, cluster: cluster.Objects, changes: changes}, nil
+	return &preview{
+		Result: rendered, ref: snapshot.Ref, commit: snapshot.Commit, options: options, cluster: cluster.Objects, changes: changes,
+	}, nil
 }
 
 // printable returns the content of objects.

@@ -72,7 +72,8 @@ func TestASuccessIsShort(t *testing.T) {
 func TestALogHasOneWaitForEachPhase(t *testing.T) {
 	var out bytes.Buffer
 	view := newRunView(&out, false)
-	view.show(drillAt(1)) // it ends before a heartbeat
+	view.show(drillAt(1))
+	view.beat() // a short phase can meet one heartbeat
 	for applied := range int32(9) {
 		run := drillAt(2)
 		run.Status.Progress.Applied = applied

@@ -23,9 +23,8 @@ type runView struct {
 	last     string // the line with the current state
 	painted  bool
 	ended    bool
-	waited   int    // started phases when a wait was last printed
 	beaten   string // the last line that was repeated
-	quiet    int    // heartbeats since
+	beats    int    // heartbeats in the current phase
 	lastErr  string // the last error that was printed
 	standing string // the last known state of the run, for the last sentence
 	// phasesOnly leaves the result to the caller.
@@ -35,7 +34,7 @@ type runView struct {
 }
 
 func newRunView(w io.Writer, smart bool) *runView {
-	return &runView{w: w, smart: smart, standing: "no status yet", waited: -1}
+	return &runView{w: w, smart: smart, standing: "no status yet"}
 }
 
 // show prints the changes since the last call, and reports whether the run has finished.
@@ -55,10 +54,9 @@ func (v *runView) show(run *v1beta1.RecoveryRun) bool {
 		cli.Paint(v.w, v.last)
 		v.painted = true
 	case v.begun < len(phases):
-		v.begun = len(phases)
+		v.begun, v.beats = len(phases), 0
 		if v.verbose || recovery.PhaseOf(run) == v1beta1.PhaseApproval { // a user has to act
 			v.line(v.last)
-			v.waited = v.begun
 		}
 	}
 	return run.Finished()
@@ -89,21 +87,19 @@ func (v *runView) continueWith(name string) {
 	v.finished, v.begun, v.ended = 0, 0, false
 }
 
-// quietBeats is after how many heartbeats an unchanged line is repeated.
-const quietBeats = 30
+// A log gets the state at these heartbeats of a phase. The first one can come at once, so it shows no long wait.
+const firstBeat, everyBeats = 2, 30
 
-// beat prints the current state in a log: once in each phase, with -v at each change, and otherwise rarely.
+// beat prints the current state in a log if a phase takes long, and with -v if it has changed.
 func (v *runView) beat() {
 	if v.smart || v.last == "" || v.ended {
 		return
 	}
-	isNew := v.waited != v.begun || v.verbose && v.last != v.beaten
-	if !isNew && v.quiet < quietBeats {
-		v.quiet++
-		return
+	v.beats++
+	if v.beats%everyBeats == firstBeat || v.verbose && v.last != v.beaten {
+		v.beaten = v.last
+		v.line(v.last)
 	}
-	v.beaten, v.waited, v.quiet = v.last, v.begun, 0
-	v.line(v.last)
 }
 
 // seen reports whether anything was printed.
