@@ -35,12 +35,16 @@ const stillWaiting = 10 * time.Second
 func NewWatchCommand(env cli.Env) *cobra.Command {
 	var o followOptions
 	cmd := &cobra.Command{
-		Use:   "watch RUN",
+		Use:   "watch RUN|PLAN",
 		Short: "Wait for a run to finish",
-		Long:  "Show the progress of a run.\n\n" + waitsForRun,
-		Args:  cli.OneArg(whichRun),
+		Long:  "Show the progress of a run. The name of a plan stands for its current or last run.\n\n" + waitsForRun,
+		Args:  cli.OneArg(whichRunOrPlan),
 		RunE: env.OnNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
-			return follow(ctx, env, c, key, o)
+			run, err := findRun(ctx, env, c, key, false)
+			if err != nil {
+				return err
+			}
+			return follow(ctx, env, c, client.ObjectKeyFromObject(run), o)
 		}),
 	}
 	cli.DurationVar(cmd.Flags(), &o.timeout, "timeout", 0, "how long to wait; the run continues (exit code 4)")
