@@ -1,4 +1,4 @@
-# The targets for images and releases. See docs/start/installing.md.
+# The targets for images and releases. See docs/reference/installation.md.
 
 IMAGE      ?= ghcr.io/refloat-dev/refloat
 # It must have CA certificates and /tmp. Add a digest to get the same image again.

@@ -14,12 +14,13 @@ import (
 const (
 	maxGuideWords            = 16_000
 	maxConditionsPerThousand = 9
+	maxWordsToFirstNight     = 2_000
 )
 
 var (
 	conditionWords = []string{"if", "unless", "only", "except", "otherwise", "until"}
-	// notProse matches code blocks, inline code and the targets of links.
-	notProse = regexp.MustCompile("(?ms)^ *```.*?^ *```$|`[^`]*`|\\]\\([^)]*\\)")
+	// notProse matches code blocks, inline code, comments and the targets of links.
+	notProse = regexp.MustCompile("(?ms)^ *```.*?^ *```$|`[^`]*`|<!--.*?-->|\\]\\([^)]*\\)")
 )
 
 // countProse returns how many words a Markdown text has outside of code, and how many of them begin a condition.
@@ -73,5 +74,21 @@ func TestGuidesShowTheUsualWay(t *testing.T) {
 	if allConditions*1000 > maxConditionsPerThousand*allWords {
 		t.Errorf("the guides have %d conditions (%s) in %d words, and may have %d in 1,000. Move exceptions to docs/reference",
 			allConditions, strings.Join(conditionWords, ", "), allWords, maxConditionsPerThousand)
+	}
+}
+
+// TestWayToTheFirstNightIsShort limits what a new user reads before a cluster sleeps safely.
+func TestWayToTheFirstNightIsShort(t *testing.T) {
+	pages, all := guides(t), 0
+	for _, file := range []string{"README.md", "docs/start/installing.md", "docs/tutorials/first-night.md"} {
+		words, _ := countProse(pages["../../"+file])
+		if words == 0 {
+			t.Fatalf("%s is missing or empty", file)
+		}
+		t.Logf("%5d words: %s", words, file)
+		all += words
+	}
+	if all > maxWordsToFirstNight {
+		t.Errorf("these pages have %d words, and may have %d. Move details to docs/reference", all, maxWordsToFirstNight)
 	}
 }

@@ -21,18 +21,13 @@ import (
 func guides(t *testing.T) map[string]string {
 	t.Helper()
 	files := []string{"../../README.md", "../../SCOPE.md", "../../CHANGELOG.md"}
-	for _, dir := range []string{"", "start", "guides", "reference", "internals", "decisions"} {
+	for _, dir := range []string{"", "start", "tutorials", "guides", "reference", "internals", "decisions"} {
 		pages, err := filepath.Glob(filepath.Join("../../docs", dir, "*.md"))
 		if err != nil || len(pages) == 0 {
 			t.Fatalf("no page in docs/%s: %v", dir, err)
 		}
 		files = append(files, pages...)
 	}
-	tutorials, err := filepath.Glob("../../docs/tutorials/*.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	files = append(files, tutorials...)
 	out := map[string]string{}
 	for _, file := range files {
 		text, err := os.ReadFile(file)

@@ -1,5 +1,5 @@
 # The controller runs as refloat-controller, which can only impersonate the other four accounts.
-# docs/start/installing.md describes each of them.
+# docs/reference/installation.md describes each of them.
 apiVersion: v1
 kind: Namespace
 metadata:

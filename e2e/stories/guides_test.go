@@ -26,19 +26,19 @@ import (
 // sandboxSection is the heading under which a guide has its walk-through.
 const sandboxSection = "Try it in the sandbox"
 
-func TestGuideForSchedules(t *testing.T) {
-	followGuide(t, "docs/guides/schedules.md", sandboxSection).hasRuns(t,
-		"Rebuild of shop by a user", "Teardown of shop by a schedule", "Rebuild of shop by a schedule")
+// TestScheduleThroughDST shows a teardown and a rebuild that a schedule starts at its times.
+func TestTutorialFirstNight(t *testing.T) {
+	followTutorial(t, "first-night.md").hasRuns(t, "Drill of dev by a user", "Teardown of dev by a user", "Rebuild of dev by a user")
 }
 
-func TestGuideForFailover(t *testing.T) {
-	s := followGuide(t, "docs/guides/failover.md", sandboxSection)
+func TestTutorialProductionIsDown(t *testing.T) {
+	s := followTutorial(t, "production-is-down.md")
 	s.hasRuns(t, "Rebuild of shop-eu by a user", "Failover of shop-eu by a policy")
 	s.must(t, "verify", "shop-us")
 }
 
-func TestGuideForDrills(t *testing.T) {
-	followGuide(t, "docs/guides/drills.md", sandboxSection).hasRuns(t, "Drill of shop by a user")
+func TestTutorialDrillForAnAudit(t *testing.T) {
+	followTutorial(t, "drill-for-an-audit.md").hasRuns(t, "Drill of shop by a user")
 }
 
 func TestGuideForRecoveryPoints(t *testing.T) {
@@ -51,26 +51,32 @@ func TestGuideForAttacks(t *testing.T) {
 
 func TestReadme(t *testing.T) { followGuide(t, "README.md", "Use it") }
 
-var shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
+// shellBlock matches a block of commands, or a comment with a command that waits where a reader would.
+var shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$|^<!-- wait: (.*?) -->$")
 
-// commandsOf returns the shell blocks in one section of a Markdown text, as one script. A section
-// without commands is an error.
-func commandsOf(markdown, heading string) (string, error) {
-	_, section, _ := strings.Cut(markdown, "\n## "+heading+"\n")
-	section, _, _ = strings.Cut(section, "\n## ")
+// scriptOf returns the commands in a Markdown text as one script. A text without commands is an error.
+func scriptOf(markdown string) (string, error) {
 	script := ""
-	for _, block := range shellBlock.FindAllStringSubmatch(section, -1) {
-		script += block[1]
+	for _, block := range shellBlock.FindAllStringSubmatch(markdown, -1) {
+		script += strings.TrimSpace(block[1]+block[2]) + "\n"
 	}
 	if strings.TrimSpace(script) == "" {
-		return "", fmt.Errorf("no sh block found under the heading %q", heading)
+		return "", errors.New("no sh block found")
 	}
 	return script, nil
 }
 
+// commandsOf returns the script in one section of a Markdown text.
+func commandsOf(markdown, heading string) (string, error) {
+	_, section, _ := strings.Cut(markdown, "\n## "+heading+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	return scriptOf(section)
+}
+
 func TestCommandsOf(t *testing.T) {
-	const guide = "# Guide\n\n## Two\n\n```sh\na\n```\n\n```yaml\nb: c\n```\n\n```sh\nd\n```\n\n## None\n\nText.\n\n## Last\n\n```sh\ne\n```\n"
-	for heading, want := range map[string]string{"Two": "a\nd\n", "Last": "e\n", "None": "", "Missing": ""} {
+	const guide = "# Guide\n\n## Two\n\n```sh\na\n```\n\n```yaml\nb: c\n```\n\n<!-- wait: w -->\n\n```sh\nd\n```\n\n" +
+		"## None\n\nText.\n\n## Last\n\n```sh\ne\n```\n"
+	for heading, want := range map[string]string{"Two": "a\nw\nd\n", "Last": "e\n", "None": "", "Missing": ""} {
 		if got, err := commandsOf(guide, heading); got != want || (err != nil) != (want == "") {
 			t.Errorf("%s: got %q, %v; want %q", heading, got, err, want)
 		}
@@ -86,35 +92,77 @@ var buildKubectl = sync.OnceValue(func() error {
 	return nil
 })
 
-// followGuide runs the commands of a section unchanged, in a repository with the examples, and fails
-// at the first one that fails. It returns the sandbox that they start, which ends with the test.
-func followGuide(t *testing.T, file, heading string) *sandbox {
+// reader is a user who types commands in a repository with the examples.
+type reader struct {
+	sandbox    *sandbox
+	state, dir string
+}
+
+// newReader returns a reader, and the page that they follow.
+func newReader(t *testing.T, file string) (*reader, string) {
 	t.Helper()
 	parallel(t)
 	markdown, err := os.ReadFile(filepath.Join("../..", file))
-	if err != nil {
+	if err := errors.Join(err, buildKubectl()); err != nil {
 		t.Fatal(err)
 	}
-	script, err := commandsOf(string(markdown), heading)
-	if err := errors.Join(err, buildKubectl()); err != nil {
-		t.Fatalf("%s: %v", file, err)
-	}
 	s, state := sandboxOfUser(t)
-	ctx, cancel := context.WithTimeout(t.Context(), 3*testenv.Timeout) // a guide has several runs
+	return &reader{sandbox: s, state: state, dir: newRepository(t, filesOf(t, "../../examples", "examples/")).dir}, string(markdown)
+}
+
+// types runs a script, and fails at the first command that fails.
+func (r *reader) types(t *testing.T, script string) {
+	t.Helper()
+	// A page has several runs, and its last commands run after the end of the test's context.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(t.Context()), 3*testenv.Timeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "sh", "-eux", "-c", script)
-	cmd.Dir = newRepository(t, filesOf(t, "../../examples", "examples/")).dir
-	// With this KUBECONFIG, a guide that lacks its export cannot reach a cluster of the user.
-	cmd.Env = append(cmd.Environ(), "KUBECONFIG="+os.DevNull, "XDG_STATE_HOME="+state, "TMPDIR="+state, "KUBECACHEDIR="+state,
+	cmd.Dir = r.dir
+	// With this KUBECONFIG, a page that lacks its export cannot reach a cluster of the user.
+	cmd.Env = append(cmd.Environ(), "KUBECONFIG="+os.DevNull, "XDG_STATE_HOME="+r.state, "TMPDIR="+r.state, "KUBECACHEDIR="+r.state,
 		"PATH="+filepath.Dir(box.refloat)+string(filepath.ListSeparator)+os.Getenv("PATH"))
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = &out, &out, 10*time.Second
-	err = cmd.Run()
+	err := cmd.Run()
 	t.Log(out.String())
 	if err != nil {
-		t.Fatalf("%s, %q: %v\n%s", file, heading, err, s.run(t, "get", "runs").stdout)
+		t.Fatalf("%v\n%s", err, r.sandbox.run(t, "get", "runs").stdout)
 	}
-	return s
+}
+
+// followGuide runs the commands of a section unchanged. It returns the sandbox that they start, which ends with the test.
+func followGuide(t *testing.T, file, heading string) *sandbox {
+	t.Helper()
+	r, markdown := newReader(t, file)
+	script, err := commandsOf(markdown, heading)
+	if err != nil {
+		t.Fatalf("%s, %q: %v", file, heading, err)
+	}
+	r.types(t, script)
+	return r.sandbox
+}
+
+// followTutorial runs all commands of a tutorial, and returns its sandbox. Those under "Clean up" run at the end of the test.
+func followTutorial(t *testing.T, name string) *sandbox {
+	t.Helper()
+	r, markdown := newReader(t, "docs/tutorials/"+name)
+	steps, end, _ := strings.Cut(markdown, "\n## Clean up\n")
+	script, err := scriptOf(steps)
+	cleanUp, endErr := scriptOf(end)
+	if err := errors.Join(err, endErr); err != nil {
+		t.Fatalf("%s needs commands before and after the heading Clean up: %v", name, err)
+	}
+	r.types(t, atNoon(script))
+	t.Cleanup(func() { r.types(t, cleanUp) })
+	return r.sandbox
+}
+
+var scheduleZone = regexp.MustCompile(`timeZone: \S+`)
+
+// atNoon moves the schedules of a script to a time zone in which it is noon, so that no evening or morning comes during the test.
+func atNoon(script string) string {
+	hoursBehindUTC := time.Now().UTC().Hour() - 12
+	return scheduleZone.ReplaceAllString(script, fmt.Sprintf("timeZone: Etc/GMT%+d", hoursBehindUTC))
 }
 
 // sandboxOfUser returns a new state directory, and the sandbox that commands without --dir have

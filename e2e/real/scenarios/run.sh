@@ -10,4 +10,4 @@ sh hack/chromium.sh >/dev/null
 ALERTMANAGER=$(sh hack/alertmanager.sh)
 export ALERTMANAGER
 # The guides have sandboxes of their own. TestOldestAndNewest and TestUpgrade have suites of their own.
-sh hack/test.sh -tags e2e,real -timeout 90m -run "$RUN" -skip '^Test(Guide.*|Readme|OldestAndNewest|Upgrade)$' ./e2e/stories
+sh hack/test.sh -tags e2e,real -timeout 90m -run "$RUN" -skip '^Test(Guide.*|Tutorial.*|Readme|OldestAndNewest|Upgrade)$' ./e2e/stories
