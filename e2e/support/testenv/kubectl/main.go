@@ -9,6 +9,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/kubectl/pkg/cmd/apply"
+	"k8s.io/kubectl/pkg/cmd/create"
 	"k8s.io/kubectl/pkg/cmd/get"
 	"k8s.io/kubectl/pkg/cmd/patch"
 	"k8s.io/kubectl/pkg/cmd/util"
@@ -23,7 +24,7 @@ func main() {
 	streams := genericiooptions.IOStreams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
 	root.AddCommand(
 		apply.NewCmdApply(root.Use, factory, streams), get.NewCmdGet(root.Use, factory, streams),
-		patch.NewCmdPatch(factory, streams), wait.NewCmdWait(factory, streams),
+		create.NewCmdCreate(factory, streams), patch.NewCmdPatch(factory, streams), wait.NewCmdWait(factory, streams),
 	)
 	if root.Execute() != nil {
 		os.Exit(1)
