@@ -42,7 +42,8 @@ func TestTutorialDrillForAnAudit(t *testing.T) {
 }
 
 func TestGuideForRecoveryPoints(t *testing.T) {
-	followGuide(t, "docs/guides/recovery-points.md", sandboxSection).hasRuns(t, "Rebuild of shop by a user", "Teardown of shop by a user", "Rebuild of shop by a user")
+	followGuide(t, "docs/guides/recovery-points.md", sandboxSection).hasRuns(t,
+		"Rebuild of shop by a user", "Teardown of shop by a user", "Rebuild of shop by a user")
 }
 
 func TestGuideForAttacks(t *testing.T) {
