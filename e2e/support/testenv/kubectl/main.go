@@ -11,7 +11,6 @@ import (
 	"k8s.io/kubectl/pkg/cmd/apply"
 	"k8s.io/kubectl/pkg/cmd/create"
 	"k8s.io/kubectl/pkg/cmd/get"
-	"k8s.io/kubectl/pkg/cmd/patch"
 	"k8s.io/kubectl/pkg/cmd/util"
 	"k8s.io/kubectl/pkg/cmd/wait"
 )
@@ -24,7 +23,7 @@ func main() {
 	streams := genericiooptions.IOStreams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
 	root.AddCommand(
 		apply.NewCmdApply(root.Use, factory, streams), get.NewCmdGet(root.Use, factory, streams),
-		create.NewCmdCreate(factory, streams), patch.NewCmdPatch(factory, streams), wait.NewCmdWait(factory, streams),
+		create.NewCmdCreate(factory, streams), wait.NewCmdWait(factory, streams),
 	)
 	if root.Execute() != nil {
 		os.Exit(1)
