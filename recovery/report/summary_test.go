@@ -71,9 +71,19 @@ func TestSummary(t *testing.T) {
 		"a backup that was not restored": {func(r *Report) {
 			r.Data = &data.Record{Backups: []data.Backup{{Volumes: []string{"orders/db"}}}}
 		}, []string{"1 volume started empty"}},
-		"many volumes": {func(r *Report) { r.Volumes = slices.Repeat([]string{"a/b"}, 40) }, []string{"40 volumes", "a/b, and 35 more."}},
-		"a rebuild":    {func(r *Report) { r.Operation = v1beta1.OperationRebuild }, []string{"1 volume got no data from a backup", "!started empty"}},
-		"a teardown":   {func(r *Report) { r.Operation, r.RecoveryTimeSeconds = v1beta1.OperationTeardown, nil }, []string{"!RTO", "!not tested"}},
+		"a failure during the restore": {func(r *Report) {
+			r.Simulated, r.Verification, r.Phases = false, nil, []Phase{{Name: v1beta1.PhaseWaves}}
+		}, []string{"recorded no complete restore", "!No data was restored", "!orders/db"}},
+		"a restore without details": {func(r *Report) { r.Data = &data.Record{Restored: true} },
+			[]string{"does not say which volumes", "!started empty", "!were not checked"}},
+		"contents that were only read": {func(r *Report) {
+			r.Data = &data.Record{Restored: true, Backups: []data.Backup{{Volumes: []string{"orders/db", "shop/db"}}}}
+			r.Data.Proofs = []data.Proof{{Name: "orders/count"}, {Name: "shop/count", Before: map[string]string{"rows": "3"}}}
+		}, []string{"The contents of 1 restored volume were not compared"}},
+		"dropped findings": {func(r *Report) { r.Verification.NotProvable = 1 << 40 }, []string{"objects could not be proven."}},
+		"many volumes":     {func(r *Report) { r.Volumes = slices.Repeat([]string{"a/b"}, 40) }, []string{"40 volumes", "a/b, and 35 more."}},
+		"a rebuild":        {func(r *Report) { r.Operation = v1beta1.OperationRebuild }, []string{"1 volume got no data from a backup", "!started empty"}},
+		"a teardown":       {func(r *Report) { r.Operation, r.RecoveryTimeSeconds = v1beta1.OperationTeardown, nil }, []string{"!RTO", "!not tested"}},
 		"an objective for data": {func(r *Report) { r.LostWritesLimitSeconds = new(3600.0) },
 			[]string{"not measured (objective 1h: not tested)"}},
 		"refused": {func(r *Report) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery/data"
 )
 
 // untested returns what a reader could take for proven, although the run did not try it. Data comes first.
@@ -36,14 +37,16 @@ func untested(r *Report) (rows []Row) {
 	return rows
 }
 
-// notRestored returns the claims and databases of the manifests that got no data from a backup.
+// notRestored returns the claims and databases of the manifests that are known to have got no data from a backup.
 func notRestored(r *Report) []string {
-	if r.Operation == v1beta1.OperationTeardown {
-		return nil
-	}
 	left := slices.Clone(r.Volumes)
-	if r.NoRestore() {
+	switch {
+	case r.Operation == v1beta1.OperationTeardown, restoreUnknown(r):
+		return nil
+	case r.NoRestore():
 		return left
+	case len(r.Data.Backups) == 0: // the report has lost the details of the restore
+		return nil
 	}
 	for _, backup := range r.Data.Backups {
 		for _, restored := range backup.Volumes {
@@ -56,12 +59,40 @@ func notRestored(r *Report) []string {
 	return left
 }
 
+// restoreUnknown reports whether a run ended while it may have been restoring data. It records only a restore that is complete.
+func restoreUnknown(r *Report) bool {
+	began := slices.ContainsFunc(r.Phases, func(p Phase) bool { return p.Name == v1beta1.PhaseWaves })
+	return began && r.NoRestore() && r.Verification == nil && !r.Simulated
+}
+
+// notCompared returns the restored volumes in whose namespace no proof has facts from before the backup.
+func notCompared(record *data.Record) (names []string) {
+	for _, backup := range record.Backups {
+		names = append(names, backup.Volumes...)
+	}
+	for _, proof := range record.Proofs {
+		if len(proof.Before) > 0 {
+			namespace, _, _ := strings.Cut(proof.Name, "/")
+			names = slices.DeleteFunc(names, func(name string) bool { return strings.HasPrefix(name, namespace+"/") })
+		}
+	}
+	return names
+}
+
 func untestedData(r *Report) string {
 	var sentences []string
-	if r.NoRestore() {
+	switch {
+	case restoreUnknown(r):
+		sentences = append(sentences, "The run recorded no complete restore of data.")
+	case r.NoRestore():
 		sentences = append(sentences, "No data was restored.")
-	} else if len(r.Data.Proofs) == 0 {
+	case len(r.Data.Backups) == 0:
+		sentences = append(sentences, "This report does not say which volumes were restored.")
+	case len(r.Data.Proofs) == 0:
 		sentences = append(sentences, "The contents of the restored data were not checked.")
+	case len(notCompared(r.Data)) > 0:
+		volumes := text.Count(len(notCompared(r.Data)), "restored volume")
+		sentences = append(sentences, "The contents of "+volumes+" were not compared with the original.")
 	}
 	if left := notRestored(r); len(left) > 0 {
 		fate := "got no data from a backup" // it can still have that of a kept disk, or of a standby
@@ -77,13 +108,15 @@ func untestedHealth(v *Verification) string {
 	if v == nil || v.NotProvable+v.NotReported == 0 {
 		return ""
 	}
-	// A large report keeps the counts, but not all findings.
-	names := make([]string, v.NotProvable+v.NotReported)
-	findings := slices.Concat(v.Details.NotProvable, v.Details.NotReported)
-	for i := range min(len(names), len(findings)) {
-		names[i] = findings[i].ID
+	sentence := "The health of " + text.Count(v.NotProvable+v.NotReported, "object") + " could not be proven"
+	var names []string
+	for _, f := range slices.Concat(v.Details.NotProvable, v.Details.NotReported) {
+		names = append(names, f.ID)
 	}
-	return fmt.Sprintf("The health of %s could not be proven: %s.", text.Count(len(names), "object"), named(names, ", "))
+	if len(names) != v.NotProvable+v.NotReported { // a large report keeps the counts, but not all findings
+		return sentence + "."
+	}
+	return sentence + ": " + named(names, ", ") + "."
 }
 
 // The rules of the drill profile that the summary treats separately.
