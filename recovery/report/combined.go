@@ -56,7 +56,7 @@ func (g *Combined) WriteText(w io.Writer) error {
 	for _, r := range g.Reports {
 		plan := cmp.Or(r.Rehearsed, r.Plan)
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%.12s\n",
-			plan, r.Run, cmp.Or(string(r.Outcome), string(r.Result)), cmp.Or(r.recoveryTimeRow().Text(), "-"), cmp.Or(r.Commit, "-"))
+			plan, r.Run, resultOf(r).Value, cmp.Or(r.recoveryTimeRow().Text(), "-"), cmp.Or(r.Commit, "-"))
 		if r.Failure != nil {
 			failures = append(failures, fmt.Sprintf("%s: %s\n", plan, text.Line(r.Failure.Message, 1000)))
 		}

@@ -167,7 +167,7 @@ var exceptions = []string{
 func findingsOf(r *Report) (rows []Row) {
 	if f := r.Failure; f != nil {
 		failure := fmt.Sprintf("%s (%s): %s", f.Phase, f.Reason, f.Message)
-		rows = append(rows, Row{Name: "ended in", Value: text.Line(failure, maxParagraph), Rating: Bad})
+		rows = append(rows, Row{Name: "ended in", Value: text.Line(failure, maxParagraph), Rating: resultOf(r).Rating})
 	}
 	if v := r.Verification; v != nil {
 		objects := fmt.Sprintf("%d of %d in the cluster match their manifests%s.", v.Matched, v.Rendered, counted(v.Unhealthy, "unhealthy"))

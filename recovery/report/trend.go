@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/states"
 )
 
 // Past is the summary of a run.
@@ -16,11 +17,11 @@ type Past struct {
 	Run       string            `json:"run"`
 	Operation v1beta1.Operation `json:"operation"`
 	Result    v1beta1.Result    `json:"result"`
-	// Ending is set when a failure does not count against the plan. Then the objective does not
+	// Ending is Interrupted or Refused when a failure does not count against the plan. Then the objective does not
 	// count as missed.
-	Ending     Ending    `json:"ending,omitempty"`
-	Simulated  bool      `json:"simulated,omitempty"`
-	FinishedAt time.Time `json:"finishedAt"`
+	Ending     states.State `json:"ending,omitempty"`
+	Simulated  bool         `json:"simulated,omitempty"`
+	FinishedAt time.Time    `json:"finishedAt"`
 	// RecoveryTimeSeconds and its phases are absent when the cluster was not recovered.
 	RecoveryTimeSeconds *float64    `json:"recoveryTimeSeconds,omitempty"`
 	Phases              []PhaseTime `json:"phases,omitempty"`
@@ -63,7 +64,9 @@ func (r *Report) Past() Past {
 		p.FinishedAt = *r.FinishedAt
 	}
 	if f := r.Failure; f != nil && r.Result == v1beta1.ResultFailed {
-		p.Ending = EndingOf(f.Phase, f.Reason)
+		if state := states.OfFailure(f.Phase, f.Reason); state != states.Failed {
+			p.Ending = state
+		}
 	}
 	if r.Objective != nil && p.Ending == "" {
 		p.ObjectiveSeconds, p.ObjectiveMet = r.Objective.RecoveryTimeSeconds, r.Objective.Met

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/states"
 )
 
 // Phase returns the line for a finished phase.
@@ -68,10 +69,11 @@ func Outcome(run *v1beta1.RecoveryRun) []string {
 	if succeeded != nil && succeeded.Status == "True" {
 		return success(run, "✔ "+operation+" succeeded")
 	}
-	answer := "✗ " + operation + " failed"
-	if recovery.OutcomeOf(run) == v1beta1.DrillInterrupted {
-		answer = "✗ " + operation + " interrupted"
+	state := states.Failed
+	if run.Status.Failure != nil {
+		state = recovery.StateOf(run)
 	}
+	answer := "✗ " + operation + " " + state.Verb()
 	if f := run.Status.Failure; f != nil && shownInPhase(run, f) {
 		why := fmt.Sprintf("  Details: refloat why %s -n %s", run.Name, run.Namespace)
 		return []string{why, fmt.Sprintf("%s: %s in %s", answer, f.Reason, f.Phase)}

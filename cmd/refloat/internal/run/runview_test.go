@@ -136,6 +136,10 @@ func TestRunViewShowsAFailureOnce(t *testing.T) {
 	if want := "✗ drill failed: repository X cannot be read\n"; out.String() != want {
 		t.Errorf("%q, want %q", out.String(), want)
 	}
+	run.Status.Failure.Reason = v1beta1.ReasonDrillRefused
+	if got := progress.Outcome(run)[0]; got != "✗ drill was refused: repository X cannot be read" {
+		t.Errorf("the answer is %q, but why and get runs say Refused", got)
+	}
 }
 
 func TestOutcomeExitCode(t *testing.T) {
