@@ -5,9 +5,6 @@ import (
 	"unicode"
 )
 
-// Columns is the width of a terminal, in which the answer of a command has to fit.
-const Columns = 80
-
 // Shorten returns s, or its first part with "…" at the end, in at most limit bytes. It never cuts a
 // character in two.
 func Shorten(s string, limit int) string {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/loss"
@@ -33,7 +34,7 @@ func wantSummary(t *testing.T, r *Report, parts ...string) {
 		t.Fatal(err)
 	}
 	for line := range strings.SplitSeq(b.String(), "\n") {
-		if len(line) > columns {
+		if len(line) > text.Columns {
 			t.Errorf("this line is too long: %s", line)
 		}
 	}

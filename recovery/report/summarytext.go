@@ -4,17 +4,18 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"strings"
-	"unicode/utf8"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
-// columns is the width of a summary as text, and nameColumns that of the names of its rows.
-const columns, nameColumns = 80, 17
+// nameColumns is the width of the names of rows.
+const nameColumns = 17
 
 // WriteText writes the summary as text for the terminal.
 func (s *Summary) WriteText(w io.Writer) error {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "%s: %s\n\n", s.Title, s.Result.Value)
+	wrap(&b, "", s.Title+": "+s.Result.Value)
+	b.WriteString("\n")
 	wrap(&b, "", s.Scope)
 	if len(s.Objectives) > 0 {
 		b.WriteString("\n")
@@ -38,15 +39,7 @@ func (s *Summary) WriteText(w io.Writer) error {
 	return err
 }
 
-// wrap writes a paragraph after a prefix, and indents its further lines as far. It breaks no word.
+// wrap writes a paragraph after a prefix, and indents its further lines as far.
 func wrap(b *bytes.Buffer, prefix, paragraph string) {
-	line, separator := prefix, ""
-	for word := range strings.FieldsSeq(paragraph) {
-		if separator != "" && utf8.RuneCountInString(line+separator+word) > columns {
-			b.WriteString(line + "\n")
-			line, separator = strings.Repeat(" ", len(prefix)), ""
-		}
-		line, separator = line+separator+word, " "
-	}
-	b.WriteString(line + "\n")
+	b.WriteString(text.Wrap(prefix, paragraph, len(prefix)) + "\n")
 }

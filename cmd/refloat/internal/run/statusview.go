@@ -141,22 +141,8 @@ func (v statusView) savings() string {
 	return wrap(fmt.Sprintf("Saved since %s: %s", total.Since.In(v.now.Location()).Format(time.DateOnly), total)) + "\n"
 }
 
-// word matches what wrap does not break: a word, or a command at the end that fits into a line.
-var word = regexp.MustCompile(`refloat [^,;.]{1,70}$|\S+`)
-
 // wrap fits a paragraph into the terminal, with a hanging indent.
-func wrap(paragraph string) string {
-	words := word.FindAllString(strings.Join(strings.Fields(paragraph), " "), -1)
-	lines := []string{words[0]}
-	for _, next := range words[1:] {
-		if last := &lines[len(lines)-1]; len(*last+" "+next) <= text.Columns {
-			*last += " " + next
-		} else {
-			lines = append(lines, indent+next)
-		}
-	}
-	return strings.Join(lines, "\n")
-}
+func wrap(paragraph string) string { return text.Wrap("", paragraph, len(indent)) }
 
 // localTime returns a time in the zone of now, which it names: "today 20:00 CET".
 func localTime(t, now time.Time) string {
