@@ -131,5 +131,5 @@ func recoveredInTime(_ context.Context, s *Subject) []Finding {
 	}
 	message := fmt.Sprintf("the last recovery took %s, longer than the objective of %s",
 		text.Duration(took), text.Duration(objective.Duration))
-	return warning(message, "see where the time goes with refloat report, or change spec.objective.recoveryTime")
+	return warning(message, "see where the time goes with refloat report -v, or change spec.objective.recoveryTime")
 }

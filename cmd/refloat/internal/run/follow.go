@@ -234,7 +234,7 @@ func nameNotes(env cli.Env, run *v1beta1.RecoveryRun, notes []string) {
 		env.Say("note: %s", report.Printable([]byte(note)))
 	}
 	if more := len(notes) - shown; more > 0 {
-		env.Say("%d more notes: refloat report %s -n %s", more, run.Name, run.Namespace)
+		env.Say("%d more notes: refloat report %s -n %s -v", more, run.Name, run.Namespace)
 	}
 }
 

@@ -157,7 +157,7 @@ func TestTheEndNamesWarnings(t *testing.T) {
 	var output bytes.Buffer
 	err = follow(t.Context(), cli.Env{Out: &bytes.Buffer{}, Err: &output}, fakeapi.Management(t, interceptor.Funcs{}, run, held), client.ObjectKeyFromObject(run), followOptions{})
 	want := "note: apps.yaml:1: ApplicationSet argocd/all generates no Applications\ufffd[2J\nnote: 2\n" +
-		"5 more notes: refloat report dev-1 -n fleet\n✔ drill succeeded: recovery time 9.0s\n"
+		"5 more notes: refloat report dev-1 -n fleet -v\n✔ drill succeeded: recovery time 9.0s\n"
 	if err != nil || !strings.HasSuffix(output.String(), want) {
 		t.Errorf("%v, it says:\n%s", err, output.String())
 	}

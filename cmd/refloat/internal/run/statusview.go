@@ -54,7 +54,7 @@ func (v statusView) outages() string {
 	var out strings.Builder
 	for i, c := range down {
 		if i == v.limit(maxOutages) {
-			out.WriteString(text.Count(len(down)-i, "more outage") + ": refloat status -v\n\n")
+			out.WriteString(text.Count(len(down)-i, "more outage") + "; to see all, add -v\n\n")
 			break
 		}
 		o := c.Outage
@@ -149,7 +149,8 @@ func localTime(t, now time.Time) string {
 	return status.When(t, now) + t.In(now.Location()).Format(" MST")
 }
 
-var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+Z`)
+// timestamp matches a time with the flag before it, if any. Then the match is not a time, and a command stays valid.
+var timestamp = regexp.MustCompile(`(--[a-z-]+[ =])?\d{4}-\d\d-\d\dT[\d:.]+Z`)
 
 // localTimes converts the times in a text from the API server, which are in UTC, so that all output has one zone.
 func localTimes(s string, now time.Time) string {

@@ -114,3 +114,11 @@ func TestGetShowsLocalTimes(t *testing.T) {
 		t.Error(diff)
 	}
 }
+
+func TestLocalTimesKeepCommandsValid(t *testing.T) {
+	now := time.Date(2026, 3, 1, 20, 0, 0, 0, time.FixedZone("CET", 3600))
+	const command = "refloat rebuild dev --compromised --before 2026-03-01T18:00:00Z"
+	if got := localTimes("since 2026-03-01T18:00:00Z: "+command, now); got != "since today 19:00 CET: "+command {
+		t.Error(got)
+	}
+}
