@@ -62,12 +62,7 @@ func Complete(e Event, o Objects, read func(name string) *v1beta1.RecoveryRun, n
 func howItEnded(e Event, o Objects, read func(name string) *v1beta1.RecoveryRun, now time.Time) Event {
 	i := slices.IndexFunc(o.Plans, func(p v1beta1.RecoveryPlan) bool { return p.Name == e.Plan })
 	if i >= 0 && e.Type == v1beta1.EventUnrecoverable {
-		e.Message = "The cluster can be rebuilt again."
-		if status, why := verdict.Standing(&o.Plans[i], now); status == metav1.ConditionUnknown {
-			e.Message = "It is unknown whether the cluster can be rebuilt: " + why
-		} else if status == metav1.ConditionFalse {
-			e.Message = "A later check has replaced them."
-		}
+		e.Message = endOfBlockers(&o.Plans[i], now)
 	}
 	for i := range o.Runs {
 		if opened(&o.Runs[i], e) {
@@ -77,6 +72,21 @@ func howItEnded(e Event, o Objects, read func(name string) *v1beta1.RecoveryRun,
 		}
 	}
 	return e
+}
+
+// endOfBlockers says why the blockers of a plan that exists are no longer reported.
+func endOfBlockers(plan *v1beta1.RecoveryPlan, now time.Time) string {
+	if active := plan.Status.Active; active != nil && active.Plan != plan.Name {
+		return "The plan has failed over to plan " + active.Plan + "."
+	}
+	switch status, why := verdict.Standing(plan, now); status {
+	case metav1.ConditionTrue:
+		return "The cluster can be rebuilt again."
+	case metav1.ConditionFalse:
+		return "A later check has replaced them."
+	default:
+		return "It is unknown whether the cluster can be rebuilt: " + why
+	}
 }
 
 // opened reports whether a run caused an event that has an end.

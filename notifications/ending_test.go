@@ -25,8 +25,11 @@ func TestEndSaysWhatHappened(t *testing.T) {
 	rejected := func(r *v1beta1.RecoveryRun) {
 		r.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseApproval, Reason: "Rejected", Message: "grace rejected the run"}
 	}
+	failedOver := checked(metav1.ConditionFalse, "no key")
+	failedOver.Plans[0].Status.Active = &v1beta1.ActiveStatus{Plan: "us"}
 	for want, test := range map[string]struct{ before, after Objects }{
-		"grace approved run r1.": {run(asks), run(asks, approved, byGrace)},
+		"The plan has failed over to plan us.": {blocked, failedOver},
+		"grace approved run r1.":               {run(asks), run(asks, approved, byGrace)},
 		"grace rejected the run. Run r1 was refused in phase Approval (Rejected).":                    {run(asks), run(asks, rejected)},
 		"The request of 2026-11-30 18:49 UTC no longer needs an answer.":                              {run(asks), Objects{}},
 		"The cluster has been up since 2026-11-30 18:30 UTC.":                                         {run(readyIn(0)), run(readyIn(0), tooSlow)},
