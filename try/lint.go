@@ -386,7 +386,7 @@ func (t *Trial) warn() {
 		}
 	}
 	if hidden > 0 {
-		t.Say("The rendering has %s; --explain prints all.", text.Count(hidden, "minor warning"))
+		t.Say("The rendering has %s; -v prints all.", text.Count(hidden, "minor warning"))
 	}
 }
 

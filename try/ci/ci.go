@@ -57,7 +57,7 @@ func brief(w io.Writer, all *lint.Report) {
 	if len(left) > 0 {
 		fmt.Fprintf(w, "Not shown: %s (%s). ", text.Count(len(left), "finding"), text.List(text.Distinct(rules), 6, ", "))
 	}
-	fmt.Fprint(w, "For all findings with their fixes, add --explain.\n\n")
+	fmt.Fprint(w, "For all findings with their fixes, add -v.\n\n")
 }
 
 func writeText(w io.Writer, clusters []*try.Cluster, findings func(io.Writer, *lint.Report)) error {

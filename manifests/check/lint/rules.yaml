@@ -343,7 +343,7 @@
   severity: warning
   title: No cluster deploys some manifests
   why: If they were applied by hand, the running cluster has them and a new one does not.
-  fix: If a cluster needs them, add them to it. To check them alone, run refloat try DIR; refloat try --explain lists every file.
+  fix: If a cluster needs them, add them to it. To check them alone, run refloat try DIR; refloat try -v lists every file.
 - id: object-too-large
   severity: error
   title: An object is larger than an API server stores

@@ -31,8 +31,11 @@ func (o *repositoryFlags) inDirectory(env cli.Env, args []string) bool {
 	if len(args) == 0 {
 		return o.git == "" && o.file == ""
 	}
+	if strings.Contains(args[0], "/") {
+		return true
+	}
 	info, err := os.Stat(args[0])
-	return err == nil && info.IsDir() && env.Namespace == "" || strings.Contains(args[0], "/")
+	return err == nil && info.IsDir() && env.Namespace == ""
 }
 
 // lintDirectory returns the clusters of a directory, as refloat try --lint-only finds and judges them.
@@ -42,7 +45,7 @@ func lintDirectory(cmd *cobra.Command, env cli.Env, flags lintOptions, args []st
 	o.defaultRemoteBases(cmd)
 	defer signal.Reset(syscall.SIGPIPE) // the output often goes to head or less
 	err = o.inWorkDir(cmd.Context(), env, func(ctx context.Context, r *tryCall) error {
-		r.trial.Done, r.trial.Explain = r.Progress, env.Verbose()
+		r.trial.Done = r.Progress
 		err := r.check(httpclient.WithIdleTimeout(ctx, idleTimeout), args)
 		clusters = r.trial.Clusters
 		return cmp.Or(ctx.Err(), err)

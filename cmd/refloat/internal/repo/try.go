@@ -34,17 +34,17 @@ import (
 )
 
 type tryOptions struct {
-	lint          lintOptions
-	nodes         sandboxcmd.NodeFlags
-	lintOnly      bool
-	base          string
-	version       string
-	timeout       time.Duration
-	reportDir     string
-	output        string
-	values        []string
-	rendered      string
-	explain, init bool
+	lint      lintOptions
+	nodes     sandboxcmd.NodeFlags
+	lintOnly  bool
+	base      string
+	version   string
+	timeout   time.Duration
+	reportDir string
+	output    string
+	values    []string
+	rendered  string
+	init      bool
 }
 
 var tryOutputs = map[string]func(io.Writer, []*try.Cluster) error{"text": ci.Text, "json": ci.JSON, "github": ci.GitHub}
@@ -60,6 +60,7 @@ uncommitted files, finds its clusters and lints them. Then it applies each to a 
 plane on this machine, prints a verdict and removes everything. It needs no Docker and no cluster.
 
 For a tool that Refloat does not run, pass its output: on standard input with -, or with --rendered.
+-v prints all findings, and lists every file: deployed to which cluster, not deployed, or not understood.
 
 Exit codes: 0 yes; 1 no; 2 wrong usage, or the repository cannot be read; 3 no error found, but
 not everything could be checked.`,
@@ -90,8 +91,6 @@ func (o *tryOptions) checkArgs(_ *cobra.Command, args []string) error {
 		return cli.UsageError("unknown output format %q; use text, json or github", o.output)
 	case rendered && (o.init || o.base != "" || len(o.lint.paths)+len(o.values) > 0):
 		return cli.UsageError("--init, --base, --path and --values need a repository, not rendered manifests")
-	case o.explain && o.output == "github":
-		return cli.UsageError("--explain needs the output format text or json")
 	}
 	return o.lint.checkSecrets()
 }
@@ -107,8 +106,6 @@ func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	flags.BoolVar(&o.lintOnly, "lint-only", false, "skip the drill")
 	flags.StringArrayVar(&o.values, "values", nil, "values file for the chart that is checked, relative to DIR (repeatable)")
 	flags.StringVar(&o.rendered, "rendered", "", "check the manifests that another tool wrote to this directory, as one cluster")
-	flags.BoolVar(&o.explain, "explain", false,
-		"print all findings, and list every file: deployed to which cluster, not deployed, or not understood")
 	flags.BoolVar(&o.init, "init", false,
 		"write "+repoconfig.File+" with the clusters that were found and what they need from outside Git by design, and skip the drill")
 	flags.StringVar(&o.base, "base", "", "show only findings that this commit, branch or tag does not have")
@@ -153,7 +150,7 @@ func (o *tryOptions) inWorkDir(ctx context.Context, env cli.Env, do func(context
 		env.Say(format, args...)
 	}
 	r := &tryCall{tryOptions: o, Env: env}
-	r.trial = try.Trial{Work: work, Base: o.base, Explain: o.explain, Timeout: o.timeout, Say: say, Progress: env.Progress}
+	r.trial = try.Trial{Work: work, Base: o.base, Explain: env.Verbose(), Timeout: o.timeout, Say: say, Progress: env.Progress}
 	r.trial.Done = func(step string) { say("%s", step) }
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = cli.WithCode(cli.ExitUnknown, errors.New("interrupted")) // 1 would mean "no"
@@ -205,7 +202,7 @@ func (r *tryCall) interrupted(ctx context.Context) error {
 		r.Say("Nothing was checked.")
 		return ctx.Err()
 	}
-	r.reportDir, r.explain = "", false
+	r.reportDir, r.trial.Explain = "", false
 	_ = r.finish() // the exit code is that of the interrupt
 	return ctx.Err()
 }
@@ -331,10 +328,10 @@ func (r *tryCall) finish() error {
 }
 
 func (r *tryCall) printVerdicts(out io.Writer) error {
-	if r.explain && r.output == "json" {
+	if r.trial.Explain && r.output == "json" {
 		return ci.Explained(out, r.trial.Clusters, r.trial.Account)
 	}
-	if r.explain {
+	if r.trial.Explain && r.output == "text" {
 		return errors.Join(ci.Account(out, r.trial.Account), ci.FullText(out, r.trial.Clusters))
 	}
 	return tryOutputs[r.output](out, r.trial.Clusters)
