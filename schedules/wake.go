@@ -4,6 +4,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
@@ -20,7 +22,9 @@ func IsSleep(run *v1beta1.RecoveryRun) bool {
 // TearsDown reports whether a schedule deletes the cluster of a plan at its times.
 func TearsDown(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan) bool {
 	selects, err := Selector(&s.Spec)
-	active := !s.Spec.Suspend && s.DeletionTimestamp == nil
+	ready := meta.FindStatusCondition(s.Status.Conditions, v1beta1.ConditionReady)
+	invalid := ready != nil && ready.Reason == v1beta1.ReasonInvalid
+	active := !s.Spec.Suspend && s.DeletionTimestamp == nil && !invalid
 	return err == nil && active && s.Spec.Teardown != nil && selects(plan)
 }
 

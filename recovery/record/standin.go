@@ -6,6 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 // ObserveStandIn checks whether a teardown or a scheduled rebuild would delete a cluster that is active
@@ -26,9 +27,10 @@ func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, p
 	maps.DeleteFunc(roles, func(_ string, s *v1beta1.ActiveRole) bool { return s == nil })
 	o.ActiveForAnother = o.Cluster.Active && len(roles) == 0
 	delete(roles, cluster)
+	routine := run.Spec.Schedule != nil || schedules.IsSleep(run)
 	for _, s := range roles {
-		// After an unfinished failover, users may be on the new cluster already. Only a person can know.
-		if s.Cluster == cluster || s.Pending.Cluster == cluster && run.Spec.Schedule != nil {
+		// After an unfinished failover, users may be on the new cluster already. Only an operator can know.
+		if s.Cluster == cluster || s.Pending.Cluster == cluster && routine {
 			o.ActiveForAnother = true
 		}
 	}

@@ -63,11 +63,14 @@ func TestSleepNeedsASchedule(t *testing.T) {
 	}
 	night := &v1beta1.RecoverySchedule{Name: "nightly"}
 	night.Spec.PlanRef, night.Spec.Teardown = &v1beta1.PlanReference{Name: "dev"}, &v1beta1.TeardownTimes{Cron: "20:00"}
-	r := &Observer{Access: &access.Access{Reader: fake.NewClientBuilder().WithScheme(scheme).WithObjects(night).Build()}}
+	invalid := night.DeepCopy()
+	invalid.Name, invalid.Spec.PlanRef.Name = "invalid", "qa"
+	invalid.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionReady, Reason: v1beta1.ReasonInvalid}}
+	r := &Observer{Access: &access.Access{Reader: fake.NewClientBuilder().WithScheme(scheme).WithObjects(night, invalid).Build()}}
 	for _, test := range []struct {
 		plan, verb string
 		refused    bool
-	}{{"dev", "sleep", false}, {"prod", "sleep", true}, {"prod", "teardown", false}} {
+	}{{"dev", "sleep", false}, {"prod", "sleep", true}, {"qa", "sleep", true}, {"prod", "teardown", false}} {
 		run := &v1beta1.RecoveryRun{Name: test.plan + "-" + test.verb + "-x7k2p"}
 		run.Spec.PlanRef.Name, run.Spec.Operation = test.plan, v1beta1.OperationTeardown
 		o := &recovery.Observation{Run: run, Plan: &v1beta1.RecoveryPlan{Name: test.plan}}
