@@ -254,12 +254,20 @@ func (d *decider) act(due Due) {
 		d.decideWhileBusy(due)
 	case d.table.satisfied(due, d.seen.State):
 		d.Handled[due.Operation] = due.result(v1beta1.OutcomeUnchanged, "the cluster was already "+strings.ToLower(string(d.seen.State)))
+	case d.mustKeep(due):
+		d.Handled[due.Operation] = due.result(v1beta1.OutcomeSkipped, "the cluster exists, and rebuild.replace is not set")
 	case d.late(due):
 		d.Handled[due.Operation] = due.missed(d.table.deadline, "spec.startingDeadline")
 	case d.blocked(due):
 	default:
 		d.requestRun(due)
 	}
+}
+
+// mustKeep reports whether a rebuild would delete a cluster although the schedule has neither a teardown nor rebuild.replace.
+// Users may have repaired it. Only another attempt for the same time replaces what the first one left.
+func (d *decider) mustKeep(due Due) bool {
+	return d.table.wakes && d.table.replaces(d.seen, due) && !d.seen.gaveWay(due, d.seen.Rebuild)
 }
 
 func (d *decider) requestRun(due Due) {

@@ -102,6 +102,14 @@ func decideCases(t *testing.T) map[string]decideCase {
 			now: "2026-11-30 08:00", want: Record, results: []string{"Rebuild Unchanged"}, seen: state(Up),
 			spec: func(s *v1beta1.RecoveryScheduleSpec) { s.Teardown = nil },
 		},
+		"teardown left out, and a rebuild failed earlier": {
+			now: "2026-11-30 08:00", want: Record, results: []string{"Rebuild Skipped"}, seen: state(Broken),
+			spec: func(s *v1beta1.RecoveryScheduleSpec) { s.Teardown = nil },
+		},
+		"teardown left out, and the first attempt failed": {
+			now: "2026-11-30 08:35", want: Request, seen: failedAt("2026-11-30 08:30"),
+			spec: func(s *v1beta1.RecoveryScheduleSpec) { s.Teardown = nil },
+		},
 		"too late to recreate": {
 			now: "2026-11-30 09:01", want: Record, results: []string{"Rebuild Missed"}, spec: recreates, seen: state(Up),
 		},
