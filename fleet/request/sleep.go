@@ -55,9 +55,10 @@ func Sleep(
 	return run, message, err
 }
 
-// KeepAwake keeps a cluster up until a time. Then its schedule deletes it, if it would be down without the wake. The
-// message says when that is, in the time zone of now. If no schedule deletes the cluster, or if one would not allow
-// a snooze of this length, it returns a RefusedError.
+// KeepAwake keeps a cluster up until a time. Then its schedule deletes it, if it would be down without the wake. A cluster
+// that is running gets a snooze instead, which never brings its teardown forward. The message says when that is, in the
+// time zone of now. If no schedule deletes the cluster, or if one would not allow a snooze of this length, it returns
+// a RefusedError.
 func KeepAwake(ctx context.Context, c client.Client, now, until time.Time, reason string, plan *v1beta1.RecoveryPlan) (string, error) {
 	a, err := readAgenda(ctx, c, plan.Namespace)
 	if err != nil {
@@ -68,7 +69,9 @@ func KeepAwake(ctx context.Context, c client.Client, now, until time.Time, reaso
 		return "", err
 	}
 	hold := snoozed.Hold
-	hold.GenerateName = schedules.WakePrefix(plan.Name)
+	if !running(ctx, c, plan) {
+		hold.GenerateName = schedules.WakePrefix(plan.Name)
+	}
 	a.holds.Items = append(a.holds.Items, *hold)
 	nights := a.nights(plan, now)
 	if len(nights) == 0 {
@@ -84,4 +87,10 @@ func KeepAwake(ctx context.Context, c client.Client, now, until time.Time, reaso
 		message = "cluster " + plan.Spec.Cluster.Name + " stays up, because a hold has no end"
 	}
 	return message, Hold(ctx, c, hold)
+}
+
+// running reports whether the cluster of a plan is known to exist, and is neither being deleted nor rebuilt.
+func running(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) bool {
+	cluster, _ := clusterOf(ctx, c, plan)
+	return cluster != nil && cluster.DeletionTimestamp == nil && Underway(ctx, c, plan, v1beta1.OperationRebuild) == nil
 }

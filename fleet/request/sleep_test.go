@@ -6,6 +6,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
@@ -30,6 +31,16 @@ func TestKeepAwake(t *testing.T) {
 		if got, err := KeepAwake(t.Context(), management(t, schedule.DeepCopy()), now, now.Add(2*time.Hour), "woken", plan); got != want || err != nil {
 			t.Errorf("at %s: %q, %v; want %q", now, got, err, want)
 		}
+	}
+}
+
+func TestKeepAwakeDoesNotShortenTheLifeOfARunningCluster(t *testing.T) {
+	plan, schedule := weekdays()
+	c := management(t, schedule, &clusterv1.Cluster{Namespace: "fleet", Name: "dev"})
+	saturday := time.Date(2026, 12, 5, 10, 0, 0, 0, time.UTC)
+	got, err := KeepAwake(t.Context(), c, saturday, saturday.Add(2*time.Hour), "woken", plan)
+	if got != "cluster dev stays up until Dec 7 20:00 UTC" || err != nil {
+		t.Errorf("%q, %v", got, err)
 	}
 }
 

@@ -130,7 +130,9 @@ func (r *Reconciler) holds(ctx context.Context, plan *v1beta1.RecoveryPlan) ([]s
 		}
 		for i := range holds.Items {
 			if h := &holds.Items[i]; h.DeletionTimestamp == nil {
-				found = append(found, schedules.HoldOf(h))
+				hold := schedules.HoldOf(h)
+				hold.Wake = hold.Wake && key.Name == plan.Name // the right to wake another plan must not start a teardown of this one
+				found = append(found, hold)
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
@@ -63,6 +64,24 @@ func TestWakeThatEndsByDayDeletesNothing(t *testing.T) {
 	w.nextTeardown(s, "20:00")
 	w.at("14:00", s)
 	w.runs(0)
+}
+
+func TestWakeOfAnotherPlanDeletesNothing(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(nil)
+	second := &v1beta1.RecoveryPlan{}
+	w.must(w.c.Get(t.Context(), client.ObjectKey{Namespace: w.ns, Name: "dev"}, second))
+	second.ObjectMeta = metav1.ObjectMeta{Namespace: w.ns, Name: "second"}
+	w.must(w.c.Create(t.Context(), second))
+	w.at("20:00", s)
+	w.finish()
+	w.down["dev"] = false
+	w.must(w.c.Create(t.Context(), &v1beta1.Hold{
+		Namespace: w.ns, GenerateName: schedules.WakePrefix("second"),
+		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "second"}, Until: new(metav1.NewTime(w.time("23:00"))), Reason: "woken"},
+	}))
+	w.at("23:00", s)
+	w.runs(1)
 }
 
 func TestRefusedTeardownIsRepeatedOnce(t *testing.T) {
