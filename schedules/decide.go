@@ -74,8 +74,8 @@ type Busy struct {
 
 // Hold protects a cluster from deletion.
 type Hold struct {
-	Name, Reason string
-	Created      time.Time
+	Name, Reason, Author string
+	Created              time.Time
 	// From is zero if the hold applies at once. Until is Forever if it applies until it is deleted.
 	From, Until time.Time
 	// Automatic is true if the hold stops all runs of schedules, even if they delete nothing.

@@ -26,6 +26,8 @@ type Due struct {
 	Shift cron.Shift
 	// Skipped is why the time is skipped; empty when it is not.
 	Skipped string
+	// WokenBy is the user who chose the time as the end of a wake; empty for a time of the timetable.
+	WokenBy string
 	// from and until are the start and the end of what skips it.
 	from, until time.Time
 }

@@ -1,6 +1,7 @@
 package schedules
 
 import (
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -26,7 +27,7 @@ func Unwanted(by *v1beta1.ScheduledTime, schedule *v1beta1.RecoverySchedule, pla
 func HoldOf(h *v1beta1.Hold) Hold {
 	hold := Hold{
 		Name: h.Name, Reason: h.Spec.Reason, Created: h.CreationTimestamp.Time, Until: Forever,
-		Automatic: h.Spec.Runs == v1beta1.HoldAutomatic,
+		Automatic: h.Spec.Runs == v1beta1.HoldAutomatic, Author: h.Annotations[keys.AnnotationChangedBy],
 	}
 	if h.Spec.PlanRef == nil { // it may be in the controller's namespace
 		hold.Name = h.Namespace + "/" + h.Name

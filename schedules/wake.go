@@ -37,6 +37,7 @@ func (t *Timetable) wakeEnds(o Observed) (ends []Due) {
 			continue
 		}
 		due := t.due(down, cron.Tick{At: h.Until, Nominal: cron.NominalOf(h.Until.In(t.zone))}, o.Pace)
+		due.WokenBy = h.Author
 		if wanted, _ := t.Holding(due.Start, time.Time{}, o.Pace); wanted == v1beta1.DirectionTeardown && due.Skipped == "" {
 			ends = append(ends, due)
 		}

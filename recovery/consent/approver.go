@@ -82,7 +82,8 @@ func WhyNotBy(run *v1beta1.RecoveryRun, user string) string {
 	case strings.EqualFold(user, run.Status.Pinned.PromotedBy):
 		return fmt.Sprintf("%s last changed the promoted commit of plan %s", user, recovery.OutgoingSide(run).Plan)
 	case among(by, user), among(authors, user):
-		return fmt.Sprintf("%s last changed the plan or the schedule before the management cluster was restored (annotation %s)",
+		return fmt.Sprintf("%s caused the run with refloat wake --for, "+
+			"or last changed the plan or the schedule before the management cluster was restored (annotation %s)",
 			user, keys.AnnotationEarlierAuthors)
 	}
 	for _, requester := range by {
@@ -122,7 +123,8 @@ func requestedBy(run *v1beta1.RecoveryRun) (users []string, why string) {
 	for _, earlier := range users[1:] {
 		if account := serviceAccount(earlier); account != "" && !countsAsUser(run, account) {
 			return nil, fmt.Sprintf(
-				"service account %s is in the annotation %s of RecoverySchedule %s, and several users can act as it: %s, or remove the annotation",
+				"service account %s is in the annotation %s of RecoverySchedule %s or ran refloat wake --for, "+
+					"and several users can act as it: %s, or remove the annotation",
 				account, keys.AnnotationEarlierAuthors, run.Spec.Schedule.Name, nameAccount)
 		}
 	}

@@ -82,6 +82,9 @@ func (p *planPass) requestRun(ctx context.Context, d schedules.Decision) error {
 	return nil
 }
 
+// maxAuthors is the limit of ScheduledTime.Authors.
+const maxAuthors = 17
+
 // runFor returns the run for a scheduled time. It deletes only the Cluster that exists now, so it keeps one that a user
 // creates before it starts.
 func (p *planPass) runFor(d schedules.Decision) *v1beta1.RecoveryRun {
@@ -97,6 +100,10 @@ func (p *planPass) runFor(d schedules.Decision) *v1beta1.RecoveryRun {
 	}
 	if schedule.Annotations[keys.AnnotationChangedBy] != "" { // an earlier author must not pass for the last one
 		requested.Authors = v1beta1.Authors(schedule.Annotations)
+		if due.WokenBy != "" { // otherwise, one user could both cause and approve a teardown
+			authors := slices.Insert(requested.Authors, 1, due.WokenBy)
+			requested.Authors = authors[:min(len(authors), maxAuthors)]
+		}
 	}
 	if !d.StartBy.IsZero() {
 		requested.StartBy = new(schedules.Micro(d.StartBy))

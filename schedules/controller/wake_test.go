@@ -1,12 +1,14 @@
 package controller_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -20,7 +22,7 @@ func (w *world) wake(until string) {
 	w.t.Helper()
 	w.down["dev"] = false
 	w.must(w.c.Create(w.t.Context(), &v1beta1.Hold{
-		Namespace: w.ns, GenerateName: schedules.WakePrefix("dev"),
+		Namespace: w.ns, GenerateName: schedules.WakePrefix("dev"), Annotations: map[string]string{keys.AnnotationChangedBy: "dana"},
 		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time(until))), Reason: "woken"},
 	}))
 }
@@ -54,6 +56,26 @@ func TestWakeEndsAtNight(t *testing.T) {
 	w.at("1 08:00", s)
 	w.runs(3)
 	w.outcome(s, v1beta1.DirectionRebuild, "1 08:00", v1beta1.OutcomeRequested)
+}
+
+func TestWhoWakesCannotApproveTheEnd(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(nil)
+	w.edit(s, func() { s.Annotations = map[string]string{keys.AnnotationChangedBy: "root"} })
+	w.at("19:00", s)
+	w.at("20:00", s)
+	w.finish()
+	w.wake("23:00")
+	w.at("23:00", s)
+	for _, run := range w.runs(2) {
+		want := []string{"root", "dana"}
+		if run.Finished() { // that of the evening
+			want = want[:1]
+		}
+		if got := run.Spec.Schedule.Authors; !slices.Equal(got, want) {
+			t.Errorf("run %s has the authors %q, want %q", run.Name, got, want)
+		}
+	}
 }
 
 func TestWakeThatEndsByDayDeletesNothing(t *testing.T) {
