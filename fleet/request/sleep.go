@@ -50,7 +50,8 @@ func Sleep(
 	if back, ok := nights[0].table.NextOf(v1beta1.DirectionRebuild, now, nights[0].seen.Pace); ok {
 		until = text.Time(back.Tick.In(now.Location()))
 	}
-	message = fmt.Sprintf("cluster %s sleeps until %s. To start it: refloat wake %s", plan.Spec.Cluster.Name, until, plan.Name)
+	message = fmt.Sprintf("cluster %s sleeps until %s. To start it: refloat wake %s -n %s",
+		plan.Spec.Cluster.Name, until, plan.Name, plan.Namespace)
 	run, err = Run(ctx, c, plan, "sleep", v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationTeardown, Reason: reason, Expect: expect})
 	return run, message, err
 }

@@ -48,7 +48,7 @@ func TestSleep(t *testing.T) {
 	plan, schedule := weekdays()
 	friday := time.Date(2026, 12, 4, 15, 0, 0, 0, time.UTC)
 	run, message, err := Sleep(t.Context(), management(t, schedule), friday, "", plan)
-	if err != nil || !schedules.IsSleep(run) || message != "cluster dev sleeps until Dec 7 08:00 UTC. To start it: refloat wake dev" {
+	if err != nil || !schedules.IsSleep(run) || message != "cluster dev sleeps until Dec 7 08:00 UTC. To start it: refloat wake dev -n fleet" {
 		t.Errorf("%+v, %q, %v", run, message, err)
 	}
 }

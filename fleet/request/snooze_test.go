@@ -49,7 +49,7 @@ func TestSnoozeAfterTheStart(t *testing.T) {
 		r.Status.Previous = &v1beta1.Incarnation{}
 		r.Status.Deletion = v1beta1.DeletionRecord{RequestedAt: &started}
 	}
-	const late = "too late: run first is already deleting cluster dev. To start it again afterward: refloat wake dev"
+	const late = "too late: run first is already deleting cluster dev. To start it again afterward: refloat wake dev -n fleet"
 	for name, test := range map[string]struct {
 		change func(*v1beta1.RecoveryRun)
 		says   string

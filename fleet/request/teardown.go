@@ -97,8 +97,8 @@ func (a *agenda) caveat(plan *v1beta1.RecoveryPlan) string {
 	for _, run := range a.unfinished(plan) {
 		switch cluster := plan.Spec.Cluster.Name; {
 		case consent.Leaves(run):
-			return fmt.Sprintf("too late: run %s is already deleting cluster %s. To start it again afterward: refloat wake %s",
-				run.Name, cluster, plan.Name)
+			return fmt.Sprintf("too late: run %s is already deleting cluster %s. To start it again afterward: refloat wake %s -n %s",
+				run.Name, cluster, plan.Name, plan.Namespace)
 		case run.Spec.Ignores(v1beta1.OverrideHolds):
 			return fmt.Sprintf("the snooze does not stop run %s, which overrides holds and deletes cluster %s. To stop it: refloat run cancel %[1]s",
 				run.Name, cluster)

@@ -43,7 +43,7 @@ func (p *planPass) act(ctx context.Context, d schedules.Decision) error {
 		return p.look(d)
 	case schedules.Notify:
 		seen.Notified = p.table.NoticeOf(d)
-		d.Message += fmt.Sprintf(". To keep it: refloat snooze %s --for 2h", plan.Name)
+		d.Message += fmt.Sprintf(". To keep it: refloat snooze %s -n %s --for 2h", plan.Name, plan.Namespace)
 		p.reports = append(p.reports, func() {
 			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, v1beta1.ReasonTeardownNear, "Notify",
 				"schedule %s: %s", p.schedule.Name, d.Message)

@@ -44,7 +44,7 @@ func sleep(ctx context.Context, env cli.Env, c client.WithWatch, plan *v1beta1.R
 		return attach(ctx, env, c, run, op, o)
 	}
 	if request.Down(ctx, c, plan) {
-		env.Say("cluster %s is already down. To start it: refloat wake %s", plan.Spec.Cluster.Name, plan.Name)
+		env.Say("cluster %s is already down. To start it: refloat wake %s -n %s", plan.Spec.Cluster.Name, plan.Name, plan.Namespace)
 		return nil
 	}
 	run, message, err := request.Sleep(ctx, c, time.Now(), o.reason, plan)
