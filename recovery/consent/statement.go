@@ -172,7 +172,7 @@ func (s Statement) aboutVolumes() (lines []string) {
 		lines = append(lines, "Refloat did not compare all volumes of the two clusters. Others may be only in the old one, and be lost.")
 	}
 	if len(lines) == 0 {
-		return []string{"The manifests of the next cluster have no volumes to keep."}
+		return []string{"The manifests have no volumes to keep. Data on disposable volumes is not restored."}
 	}
 	return lines
 }
