@@ -88,7 +88,8 @@ const EncryptedData = "encrypted data"
 
 // leftOut returns the warning for an item that is skipped for ErrFullyEncrypted. The names of its fields are still readable.
 func (i item) leftOut() manifests.Problem {
-	p := manifests.ProblemAt(manifests.NotChecked, manifests.Origin{File: i.file, Line: i.line}, fmt.Errorf("this object %w", ErrFullyEncrypted))
+	origin := manifests.Origin{File: i.file, Line: i.line}
+	p := manifests.ProblemAt(manifests.NotChecked, origin, fmt.Errorf("this object %w", ErrFullyEncrypted))
 	p.Fix = "Encrypt only data and stringData (encrypted_regex), so that the rest can be checked."
 	if i.content["data"] != nil || i.content["stringData"] != nil {
 		p.Subject = EncryptedData
