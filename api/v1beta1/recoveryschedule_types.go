@@ -16,7 +16,6 @@ import (
 // +kubebuilder:printcolumn:name="Next teardown",type=string,JSONPath=`.status.nextTeardown`
 // +kubebuilder:printcolumn:name="Next rebuild",type=string,JSONPath=`.status.nextRebuild`
 // +kubebuilder:printcolumn:name="Next drill",type=string,JSONPath=`.status.nextDrill`,priority=1
-// +kubebuilder:printcolumn:name="Last",type=string,JSONPath=`.status.last`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type RecoverySchedule struct {
 	metav1.TypeMeta `json:",inline"`

@@ -46,11 +46,6 @@ type RecoveryScheduleStatus struct {
 	//
 	// +optional
 	NextDrill *metav1.Time `json:"nextDrill,omitempty"`
-	// Last is a summary of the last time that the schedule handled.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=256
-	Last string `json:"last,omitempty"`
 }
 
 // ScheduleRecord is what one schedule remembers about one plan of a cluster.

@@ -32,7 +32,7 @@ func TestHoldPostpones(t *testing.T) {
 	}
 }
 
-func TestResultOfAnEvent(t *testing.T) {
+func TestSnoozeDelaysOnlyItsPlan(t *testing.T) {
 	w := newWorld(t)
 	w.plan("qa", nil)
 	w.plan("test", nil)
@@ -43,13 +43,13 @@ func TestResultOfAnEvent(t *testing.T) {
 		Namespace: w.ns, GenerateName: schedules.SnoozePrefix("dev"),
 		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time("23:00"))), Reason: "release"},
 	}))
-	for _, step := range [][2]string{{"20:00", "2 started, 1 snoozed"}, {"20:10", "2 deleted, 1 snoozed"}, {"23:00", "1 started, 2 deleted"}, {"23:10", "3 deleted"}} {
-		w.at(step[0], s)
-		if want := "Teardown " + w.base.Format("2006-01-02") + "T20:00: " + step[1]; s.Status.Last != want {
-			t.Errorf("at %s: %q, want %q", step[0], s.Status.Last, want)
-		}
-		w.finish()
-	}
+	w.at("20:00", s)
+	w.runs(2)
+	w.finish()
+	w.at("20:10", s)
+	w.runs(2)
+	w.at("23:00", s)
+	w.runs(3)
 }
 
 func TestHoldIntoTheNextDay(t *testing.T) {

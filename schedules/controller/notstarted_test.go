@@ -99,9 +99,6 @@ func TestManyPlans(t *testing.T) {
 	w.at("12:00", s)
 	w.at("20:00", s)
 	runs := w.runs(n)
-	if !strings.HasSuffix(s.Status.Last, ": 30 started") {
-		t.Errorf("status %+v", s.Status)
-	}
 	version := s.ResourceVersion
 	w.restart()
 	w.at("20:30", s)

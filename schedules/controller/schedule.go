@@ -193,10 +193,9 @@ func (p *schedulePass) begin(ctx context.Context, plans []*v1beta1.RecoveryPlan)
 	status.PlanCount = int32(min(len(plans), schedules.MaxPlans)) //nolint:gosec // bounded
 }
 
-// summarize puts the next times and the last result of all plans into the status, and returns the places of the plans.
+// summarize puts the next times of all plans into the status, and returns the places of the plans.
 func (p *schedulePass) summarize(ctx context.Context, plans []*v1beta1.RecoveryPlan) (map[string]place, error) {
 	places, ahead, chains := make(map[string]place, len(plans)), upcoming{}, schedules.Chains{}
-	var entries []*v1beta1.ScheduleRecord
 	for _, i := range schedules.DependentsFirst(plans) {
 		plan, at := plans[i], place{}
 		record, err := p.cachedRecord(ctx, plan)
@@ -204,9 +203,6 @@ func (p *schedulePass) summarize(ctx context.Context, plans []*v1beta1.RecoveryP
 			return nil, err
 		}
 		entry := record.Status.Schedule(p.schedule.Name, plan.UID)
-		if entry != nil {
-			entries = append(entries, entry)
-		}
 		if p.table.ReadyBy() {
 			at.rounds = schedules.Rounds(i, len(plans), schedules.Concurrency(&p.schedule.Spec), p.MaxActive)
 			at.chained = chains[plan.Name]
@@ -222,7 +218,6 @@ func (p *schedulePass) summarize(ctx context.Context, plans []*v1beta1.RecoveryP
 	}
 	ahead.into(&p.schedule.Status)
 	ahead.observe(p.schedule)
-	p.schedule.Status.Last = cmp.Or(schedules.Summary(entries), p.schedule.Status.Last)
 
 	// With jitter, each plan has its own times, and a reconcile at each would cost the square of their number.
 	soonest := p.now.Add(time.Duration(len(plans)) * delayPerPlan)

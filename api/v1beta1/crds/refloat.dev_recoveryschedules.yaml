@@ -41,10 +41,6 @@ spec:
       name: Next drill
       priority: 1
       type: string
-    - jsonPath: .status.last
-      name: Last
-      priority: 1
-      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -598,11 +594,6 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
-              last:
-                description: Last is a summary of the last time that the schedule
-                  handled.
-                maxLength: 256
-                type: string
               nextDrill:
                 description: NextDrill is when the next drill is due.
                 format: date-time
