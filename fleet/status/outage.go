@@ -1,6 +1,7 @@
 package status
 
 import (
+	"slices"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -16,6 +17,17 @@ type Outage struct {
 	Policy string    `json:"policy"`
 	// Step has the Advice and the Command for the person on call.
 	detect.Step `json:",inline"`
+}
+
+// InOutage returns the clusters that have an outage, the longest first.
+func InOutage(clusters []Cluster) (down []*Cluster) {
+	for i := range clusters {
+		if clusters[i].Outage != nil {
+			down = append(down, &clusters[i])
+		}
+	}
+	slices.SortStableFunc(down, func(a, b *Cluster) int { return a.Outage.Since.Compare(b.Outage.Since) })
+	return down
 }
 
 // outageOf returns the outage of a cluster; nil if it has none. run is its foremost run, or nil.

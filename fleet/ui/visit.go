@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"html/template"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -73,12 +72,9 @@ type page struct {
 
 // Outages returns the clusters that have one, the longest first.
 func (p page) Outages() (rows []row) {
-	for i := range p.Overview.Clusters {
-		if c := &p.Overview.Clusters[i]; c.Outage != nil {
-			rows = append(rows, row{c, p.Now})
-		}
+	for _, c := range status.InOutage(p.Overview.Clusters) {
+		rows = append(rows, row{c, p.Now})
 	}
-	slices.SortStableFunc(rows, func(a, b row) int { return a.Outage.Since.Compare(b.Outage.Since) })
 	return rows
 }
 

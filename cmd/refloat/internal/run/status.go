@@ -91,7 +91,7 @@ func showStatus(ctx context.Context, env cli.Env, c client.Reader, o statusOptio
 			Savings *status.Savings `json:"savings,omitempty"`
 		}{all, status.SavingsOf(view.clusters...)})
 	}
-	fmt.Fprint(env.Out, view.outages()) // before the warnings, which go to another stream
+	fmt.Fprint(env.Out, view.outages(status.InOutage(all.Clusters))) // before the warnings, which go to another stream
 	for _, warning := range all.Warnings {
 		env.Say("%s", wrap("warning: "+warning))
 	}

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -47,10 +46,8 @@ func (v statusView) limit(short int) int {
 	return short
 }
 
-// outages returns the outages, the oldest first. A command has a line of its own, so that it can be copied.
-func (v statusView) outages() string {
-	down := slices.DeleteFunc(slices.Clone(v.clusters), func(c *status.Cluster) bool { return c.Outage == nil })
-	slices.SortStableFunc(down, func(a, b *status.Cluster) int { return a.Outage.Since.Compare(b.Outage.Since) })
+// outages describes the outages of clusters. A command has a line of its own, so that it can be copied.
+func (v statusView) outages(down []*status.Cluster) string {
 	var out strings.Builder
 	for i, c := range down {
 		if i == v.limit(maxOutages) {
