@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/recovery/states"
 )
 
 // startFile starts the runs for the plans of a file. Only drills can have several, because they
@@ -68,11 +69,11 @@ func drillResult(code int, detached bool) string {
 	case code == cli.ExitDone && detached:
 		return "started"
 	case code == cli.ExitDone:
-		return "passed"
+		return states.Succeeded.Verb()
 	case code == cli.ExitObjectiveMissed:
-		return "missed its objective"
+		return states.Missed.Verb()
 	case code == cli.ExitStillRunning:
 		return "is still running"
 	}
-	return "failed"
+	return states.Failed.Verb()
 }
