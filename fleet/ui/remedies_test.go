@@ -37,7 +37,12 @@ func TestOutageIsOnEveryView(t *testing.T) {
 		a.expect(t, path, http.StatusOK, `/runs/o/prod-outage">Review and approve the run</a>`)
 		a.text().expect(t, path, http.StatusOK, banner)
 	}
-	f.objects = slices.DeleteFunc(f.objects, func(o client.Object) bool { return o.GetName() == "prod-outage" })
+	f.objects = slices.DeleteFunc(f.objects, func(o client.Object) bool {
+		if policy, ok := o.(*v1beta1.FailoverPolicy); ok {
+			policy.Status.Outages[0].Run = ""
+		}
+		return o.GetName() == "prod-outage"
+	})
 	view(t, f, "/").text().expect(t, "without a run", http.StatusOK, banner+"Switch to the standby: refloat failover prod -n o Copy")
 }
 
