@@ -114,8 +114,21 @@ var purposes = map[v1beta1.Operation]string{
 	v1beta1.OperationFailback: "A failback verifies the original cluster, and makes it the active one again.",
 }
 
+// caveatOf says what a successful drill is no evidence for, because readers who skim see only the result.
+func caveatOf(r *Report) string {
+	switch {
+	case r.Operation != v1beta1.OperationDrill || r.Result != v1beta1.ResultSucceeded:
+		return ""
+	case r.Simulated:
+		return "This was a simulation: it shows neither a real recovery time nor that data can be recovered. "
+	case r.NoRestore():
+		return "This drill does not show that data can be recovered. "
+	}
+	return ""
+}
+
 func scopeOf(r *Report) string {
-	scope := purposes[r.Operation]
+	scope := caveatOf(r) + purposes[r.Operation]
 	if r.Rehearsed != "" {
 		scope += " This one rehearses the failover from plan " + r.Rehearsed + "."
 	}
@@ -141,6 +154,9 @@ func rtoOf(r *Report) Row {
 	}
 	if r.RecoveryTimeSeconds == nil && r.Past().Ending != "" { // the run did not get to try
 		row.Value, row.Rating = "", ""
+	}
+	if r.Simulated && row.Rating == Good {
+		row.Note, row.Rating = row.Note+" in a simulation", Warning
 	}
 	return Row{Name: "RTO (recovery time)", Value: cmp.Or(row.Value, notMeasured), Note: cmp.Or(row.Note, noObjective), Rating: row.Rating}
 }

@@ -52,7 +52,7 @@ func TestDrillSaysThatNoDataWasRestored(t *testing.T) {
 		"RTO (recovery time) 1m10s (objective 1m: missed)", "RPO (lost data) not measured (no objective)",
 		"What was not tested data No data was restored. 1 volume started empty: orders/db.",
 		"The nodes were simulated", "No check tested", "The health of 1 object could not be proven: Job a/b.",
-		"suspended and never reached Git", "1 change: CronJob orders/bill is suspended.",
+		"suspended and never reached Git", "1 change: CronJob orders/bill is suspended.", "restrict connections",
 		"No approval was requested.", "This report is not signed.", "!critical path", "!digest")
 	if !slices.ContainsFunc(r.Deviations, func(d Deviation) bool { return d.Kind == "NotRestored" && d.Count == 1 }) {
 		t.Errorf("the deviations are %+v", r.Deviations)
@@ -81,6 +81,10 @@ func TestSummary(t *testing.T) {
 			r.Data = &data.Record{Restored: true, Backups: []data.Backup{{Volumes: []string{"orders/db", "shop/db"}}}}
 			r.Data.Proofs = []data.Proof{{Name: "orders/count"}, {Name: "shop/count", Before: map[string]string{"rows": "3"}}}
 		}, []string{"The contents of 1 restored volume were not compared"}},
+		"a simulation": {func(r *Report) { r.Objective = &Objective{RecoveryTimeSeconds: 120, Met: true} },
+			[]string{"Succeeded This was a simulation", "(objective 2m: met in a simulation)"}},
+		"real nodes": {func(r *Report) { r.Simulated, r.Objective = false, &Objective{RecoveryTimeSeconds: 120, Met: true} },
+			[]string{"Succeeded This drill does not show that data can be recovered.", "(objective 2m: met)"}},
 		"dropped findings": {func(r *Report) { r.Verification.NotProvable = 1 << 40 }, []string{"objects could not be proven."}},
 		"many volumes":     {func(r *Report) { r.Volumes = slices.Repeat([]string{"a/b"}, 40) }, []string{"40 volumes", "a/b, and 35 more."}},
 		"a rebuild":        {func(r *Report) { r.Operation = v1beta1.OperationRebuild }, []string{"1 volume got no data from a backup", "!started empty"}},

@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
 
@@ -31,6 +32,9 @@ func untested(r *Report) (rows []Row) {
 	add("health", untestedHealth(r.Verification))
 	add("GitOps", untestedGitOps(r))
 	add("drill changes", untestedByDrill(r))
+	if slices.ContainsFunc(r.Drilled, func(c drill.Change) bool { return c.Rule == ruleGuard }) {
+		add("connections", "The drill added policies that restrict connections from the copy to other systems.")
+	}
 	if len(r.Unread) > 0 {
 		add("sources", fmt.Sprintf("Charts or sources that could not be read, and were left out: %d.", len(r.Unread)))
 	}
