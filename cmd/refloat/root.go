@@ -40,7 +40,7 @@ func execute(ctx context.Context, args []string, env cli.Env) int {
 		code = cli.ExitUsage
 	}
 	if cli.HasMessage(err) {
-		fmt.Fprintf(env.Err, "refloat: %s\n", request.WithRole(err, cmd.Name()))
+		fmt.Fprintf(env.Err, "refloat: %s\n", request.WithRole(err, cmd.Name(), !cmd.Flags().Changed("namespace")))
 		if code == cli.ExitUsage && !began {
 			fmt.Fprintf(env.Err, "See '%s --help'.\n", cmd.CommandPath())
 		}

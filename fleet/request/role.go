@@ -9,6 +9,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
 )
 
@@ -19,10 +20,10 @@ var developerCommands = []string{"wake", "sleep", "snooze"}
 var deniedByRBAC = regexp.MustCompile(`User "(.*)" cannot (\w+) resource "(.*)" in API group "(.*?)"(?: in the namespace "(.*)")?`)
 
 // WithRole returns the message of the error of a command or button. If the API server refused the user, it names the
-// role to ask for.
+// role to ask for. If the user did not choose the namespace and cannot read in it, it first suggests another one.
 //
 // Foreign text: the API server names the user, the verb and the namespace only in its message.
-func WithRole(err error, command string) string {
+func WithRole(err error, command string, defaultNamespace bool) string {
 	refusal, ok := errors.AsType[*apierrors.StatusError](err)
 	if !ok || !apierrors.IsForbidden(refusal) {
 		return err.Error()
@@ -47,5 +48,10 @@ func WithRole(err error, command string) string {
 	} else if len(others) > 0 {
 		role = "the role " + others[0]
 	}
-	return instead(fmt.Sprintf("%s cannot %s %s %s", user, verb, resource, where)) + ". Ask for a " + binding + " to " + role
+	ask := ". Ask for a "
+	reads := verb == "get" || verb == "list"
+	if defaultNamespace && namespace != "" && reads && group == v1beta1.GroupVersion.Group {
+		ask = ". The plan may be in another namespace: add -n NAMESPACE. Otherwise, ask for a "
+	}
+	return instead(fmt.Sprintf("%s cannot %s %s %s", user, verb, resource, where)) + ask + binding + " to " + role
 }

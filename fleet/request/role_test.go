@@ -29,8 +29,25 @@ func TestRefusalNamesTheRole(t *testing.T) {
 		{"drill", "exceeded quota", `start: things "it" is forbidden: exceeded quota`},
 	} {
 		err := fmt.Errorf("start: %w", apierrors.NewForbidden(schema.GroupResource{Resource: "things"}, "it", errors.New(test.answer)))
-		if got := WithRole(err, test.command); got != test.want {
+		if got := WithRole(err, test.command, true); got != test.want {
 			t.Errorf("%s:\n got %s\nwant %s", test.command, got, test.want)
+		}
+	}
+}
+
+func TestRefusalSuggestsAnotherNamespace(t *testing.T) {
+	const (
+		answer  = `User "dana" cannot list resource "recoveryplans" in API group "refloat.dev" in the namespace "default"`
+		refused = "dana cannot list recoveryplans in namespace default. "
+		role    = " for a RoleBinding to the role refloat-viewer"
+	)
+	err := apierrors.NewForbidden(schema.GroupResource{Resource: "recoveryplans"}, "", errors.New(answer))
+	for defaultNamespace, want := range map[bool]string{
+		true:  refused + "The plan may be in another namespace: add -n NAMESPACE. Otherwise, ask" + role,
+		false: refused + "Ask" + role,
+	} {
+		if got := WithRole(err, "status", defaultNamespace); got != want {
+			t.Errorf("\n got %s\nwant %s", got, want)
 		}
 	}
 }

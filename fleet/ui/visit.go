@@ -186,7 +186,7 @@ func (v *visit) fail(err error) error {
 	if posted {
 		back, button, _ = strings.CutLast(path, "/")
 	}
-	f := failure{Message: text.Shorten(request.WithRole(err, button), maxMessage), Back: "/" + strings.TrimPrefix(back, "/")}
+	f := failure{Message: text.Shorten(request.WithRole(err, button, false), maxMessage), Back: "/" + strings.TrimPrefix(back, "/")}
 	f.AskNamespace = status == http.StatusForbidden && (path == "/" || path == "/calendar")
 	return v.show(status, "error", page{Title: title, Body: f})
 }
