@@ -84,7 +84,8 @@ func (a *agenda) snooze(plan *v1beta1.RecoveryPlan, now, until time.Time, reason
 	case first.Schedule == "":
 		message += "; no schedule deletes it"
 	case !until.After(first.Due):
-		message = fmt.Sprintf("the snooze has no effect on the schedule: it ends %s, and cluster %s is not deleted before %s",
+		message = fmt.Sprintf("the snooze has no effect on the schedule: it ends %s, and cluster %s is not deleted before %s. "+
+			"Choose a longer time: --for counts from now",
 			at(until), plan.Spec.Cluster.Name, at(first.Due))
 	}
 	return Snoozed{Hold: hold, Teardown: first, Message: message}, nil

@@ -112,7 +112,7 @@ func TestSnooze(t *testing.T) {
 		"Tue 8:00":             {"cluster dev is protected until Dec 1 08:00 CET", 2},
 		"2026-11-30T21:00:00Z": {"cluster dev is protected until Nov 30 22:00 CET", 2},
 		"19:00":                {"no effect on the schedule: it ends Nov 30 19:00 CET, and cluster dev is not deleted before Nov 30 20:00 CET", 2},
-		"20:00":                {"no effect", 2},
+		"20:00":                {"Choose a longer time: --for counts from now", 2},
 		"Tue 8:01":             {"plan dev by at most 12h (until Dec 1 08:00 CET)", 0},
 		"2026-11-30T12:00:00Z": {"is in the past", 0},
 		"tonight":              {"is not a time such as 23:00", 0},
