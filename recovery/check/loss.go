@@ -113,7 +113,7 @@ func (s *Subject) skipsLoss() bool {
 	if recovery.IntentOf(s.run).Graceful() || s.Previous.KubeSystemUID != "" {
 		return false
 	}
-	s.Loss.Unreadable = "it does not answer"
+	s.Loss.Unreadable = "the cluster does not answer"
 	s.Notes = append(s.Notes, fmt.Sprintf("data loss unknown for Cluster %s: %s", s.Previous.Name, s.Loss.Unreadable))
 	return true
 }

@@ -398,7 +398,7 @@ func TestDeadClusterIsAskedOnce(t *testing.T) {
 	w.store.Workload(w.existing(earlier).UID).Stop()
 	w.engine.lossErr = fmt.Errorf("the losses of a dead cluster were checked")
 	w.requestRun("over", v1beta1.OperationFailover)
-	if loss := w.succeeds("over").Status.Loss; loss == nil || !strings.Contains(loss.Unreadable, "it does not answer") {
+	if loss := w.succeeds("over").Status.Loss; loss == nil || !strings.Contains(loss.Unreadable, "the cluster does not answer") {
 		t.Errorf("loss %+v", loss)
 	}
 }

@@ -180,7 +180,7 @@ func TestClusterDiesDuringTheSnapshot(t *testing.T) {
 	w.engine.onLook, w.engine.lossErr = nil, nil
 	var said strings.Builder
 	w.must(w.report(w.succeeds(w.start("again", v1beta1.OperationRebuild, asDead))).WriteText(&said))
-	if !strings.Contains(said.String(), "there is no snapshot") || !strings.Contains(said.String(), "it does not answer") {
+	if !strings.Contains(said.String(), "there is no snapshot") || !strings.Contains(said.String(), "does not answer") {
 		t.Errorf("the report says:\n%s", &said)
 	}
 }
