@@ -180,7 +180,7 @@ func TestFind(t *testing.T) {
 		"a skipped drill":            {objects: schedule(handled("Drill", v1beta1.OutcomeSkipped, time.Hour), "dev")},
 
 		"a teardown":           {objects: schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, "dev"), want: "TeardownNear once: The cluster of plan fleet/dev will be deleted at 20:00 CET"},
-		"its statement":        {objects: schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, "dev"), want: "Otherwise: Cluster dev is deleted. This cannot be undone."},
+		"its statement":        {objects: schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, "dev"), want: "Otherwise: Cluster dev will be deleted. This cannot be undone."},
 		"it would be refused":  {objects: scratched, want: "| The last check found that the teardown may be refused: 1 object would be lost. Schedule office"},
 		"a past teardown":      {objects: schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T19:50"}, "dev")},
 		"a suspended schedule": {objects: suspended},

@@ -153,7 +153,7 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 		t.Fatal("the cluster was replaced without an approval")
 	}
 
-	consequences := []string{"Cluster " + s.name + " is deleted", "Cluster beacon takes over, and has to be created", "never been proven"}
+	consequences := []string{"Cluster " + s.name + " will be deleted", "Cluster beacon will take over, and has to be created", "never been proven"}
 	box.run(t, "why", s.name).says(t, 0, consequences...)
 	box.run(t, "run", "approve", s.name).says(t, 2, append(consequences, "--confirm "+s.name)...)
 	box.must(t, "run", "approve", s.name, "--confirm", s.name, "--reason", "it is dead")

@@ -115,7 +115,7 @@ func TestRemedies(t *testing.T) {
 	}
 	page, viewer, uid := as("ana", "refloat-operator"), as("vic", "refloat-viewer"), string(cluster.UID)
 	shown, before := send(t, page, "/runs/remedies/shop-morning", nil, bearer(key)...), written(t, c, namespace)
-	for _, want := range []string{retry, restore, hold, uid, "Cluster shop is deleted. This cannot be undone."} {
+	for _, want := range []string{retry, restore, hold, uid, "Cluster shop will be deleted. This cannot be undone."} {
 		shown.expect(t, "the failed run", http.StatusOK, want)
 	}
 	forms := map[string]url.Values{

@@ -99,29 +99,29 @@ func (s Statement) Lines() []string {
 func (s Statement) aboutOld() string {
 	switch {
 	case s.Compromised:
-		return fmt.Sprintf("Cluster %s is isolated and kept as evidence.", s.Cluster)
+		return fmt.Sprintf("Cluster %s will be isolated and kept as evidence.", s.Cluster)
 	case s.Fate == recovery.Fenced:
-		return fmt.Sprintf("The fence hook stops cluster %s. Refloat does not delete it.", s.Cluster)
+		return fmt.Sprintf("The fence hook will stop cluster %s. Refloat will not delete it.", s.Cluster)
 	case s.Undoes:
-		return fmt.Sprintf("Cluster %s is deleted, unless the unfinished failover never touched it.", s.Cluster)
+		return fmt.Sprintf("Cluster %s will be deleted, unless the unfinished failover never touched it.", s.Cluster)
 	case s.Fate == recovery.LeftAlone:
-		return fmt.Sprintf("Cluster %s stays as it is.", s.Cluster)
+		return fmt.Sprintf("Cluster %s will stay as it is.", s.Cluster)
 	}
-	return fmt.Sprintf("Cluster %s is deleted. This cannot be undone.", s.Cluster)
+	return fmt.Sprintf("Cluster %s will be deleted. This cannot be undone.", s.Cluster)
 }
 
 func (s Statement) aboutNext() string {
 	switch {
 	case s.Next == "":
-		return "Nothing replaces it until the next rebuild."
+		return "Nothing will replace it until the next rebuild."
 	case s.Next == s.Cluster:
-		return "A new cluster replaces it."
+		return "A new cluster will replace it."
 	case s.Exists == nil:
-		return fmt.Sprintf("Cluster %s takes over, and is created first if it does not exist.", s.Next)
+		return fmt.Sprintf("Cluster %s will take over, and will be created first if it does not exist.", s.Next)
 	case *s.Exists:
-		return fmt.Sprintf("Cluster %s exists and takes over.", s.Next)
+		return fmt.Sprintf("Cluster %s exists and will take over.", s.Next)
 	}
-	return fmt.Sprintf("Cluster %s takes over, and has to be created first.", s.Next)
+	return fmt.Sprintf("Cluster %s will take over, and has to be created first.", s.Next)
 }
 
 func (s Statement) aboutProof() string {

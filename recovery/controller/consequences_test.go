@@ -19,17 +19,17 @@ import (
 
 // TestApproverIsToldTheConsequences checks design rule 23 for a repository with one claim and no backups.
 func TestApproverIsToldTheConsequences(t *testing.T) {
-	const deleted, empty = "Cluster dev is deleted. This cannot be undone.", "start empty, because Refloat restores nothing for them: orders/db."
+	const deleted, empty = "Cluster dev will be deleted. This cannot be undone.", "start empty, because Refloat restores nothing for them: orders/db."
 	for name, test := range map[string]struct {
 		operation v1beta1.Operation
 		warm      bool
 		want      []string
 	}{
-		"teardown":     {v1beta1.OperationTeardown, false, []string{deleted, "Nothing replaces it", empty}},
-		"rebuild":      {v1beta1.OperationRebuild, false, []string{deleted, "A new cluster replaces it", empty}},
-		"cold standby": {v1beta1.OperationFailover, false, []string{deleted, "spare takes over, and has to be created first", "never been proven", empty}},
+		"teardown":     {v1beta1.OperationTeardown, false, []string{deleted, "Nothing will replace it", empty}},
+		"rebuild":      {v1beta1.OperationRebuild, false, []string{deleted, "A new cluster will replace it", empty}},
+		"cold standby": {v1beta1.OperationFailover, false, []string{deleted, "spare will take over, and has to be created first", "never been proven", empty}},
 		"warm standby and a hook": {v1beta1.OperationFailover, true, []string{
-			"hook stops cluster dev", "spare exists", "by run standby", "no data from the old cluster: orders/db",
+			"hook will stop cluster dev", "spare exists", "by run standby", "no data from the old cluster: orders/db",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -171,7 +171,7 @@ test("a failed run shows its objects and what to do, also on a phone and with on
   const heights = await page.locator(".command span").evaluateAll((words) => words.map((word) => word.offsetHeight));
   assert.equal(new Set(heights).size, 1, "a line breaks in a word of a command");
   await press(button(page, "Use a recovery point"));
-  await page.getByText("Cluster shop is deleted. This cannot be undone.").waitFor();
+  await page.getByText("Cluster shop will be deleted. This cannot be undone.").waitFor();
   await fits(page);
   await check(page);
   await page.keyboard.press("Escape");
@@ -196,7 +196,7 @@ test("every view fits on a phone, where a user with only the role of an approver
     await page.goto(new URL(".?show=attention", APPROVER_URL).href);
     if (SCREENSHOTS && plan === "staging") await page.screenshot({ path: join(SCREENSHOTS, "ui-phone.png"), fullPage: true });
     await page.getByRole("link", { name: `Review ${plan}` }).tap();
-    await page.getByText(`Cluster ${plan} is deleted`).waitFor();
+    await page.getByText(`Cluster ${plan} will be deleted`).waitFor();
     await fits(page);
     await button(page, verb).tap();
     await fits(page);
@@ -210,7 +210,7 @@ test("every view fits on a phone, where a user with only the role of an approver
 test("a run asks for approval, and a double click starts one drill", async (t) => {
   const page = await open(t, LOCAL_URL);
   await page.getByRole("link", { name: "Review staging" }).click();
-  await page.getByText("Cluster staging is deleted").waitFor();
+  await page.getByText("Cluster staging will be deleted").waitFor();
   await check(page, "approval");
 
   await page.goto(new URL("plans/fleet/qa", LOCAL_URL).href);

@@ -31,8 +31,8 @@ func TestSelectorStatesTheConsequences(t *testing.T) {
 		op   Operation
 		next string
 	}{
-		{Rebuild, "A new cluster replaces it."},
-		{Teardown, "Nothing replaces it until the next rebuild."},
+		{Rebuild, "A new cluster will replace it."},
+		{Teardown, "Nothing will replace it until the next rebuild."},
 	} {
 		t.Run(test.op.use, func(t *testing.T) {
 			c := fakeapi.Management(t, interceptor.Funcs{}, objects...)
@@ -48,7 +48,7 @@ func TestSelectorStatesTheConsequences(t *testing.T) {
 				t.Errorf("got %v, want a request to confirm both clusters", err)
 			}
 			for _, name := range []string{"shop", "shared"} {
-				want := "Cluster " + name + " is deleted. This cannot be undone.\n" + test.next
+				want := "Cluster " + name + " will be deleted. This cannot be undone.\n" + test.next
 				if !strings.Contains(output.String(), want) {
 					t.Errorf("the output lacks %q:\n%s", want, &output)
 				}
