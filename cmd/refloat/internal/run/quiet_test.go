@@ -100,3 +100,40 @@ func TestTheAnswerFitsInALine(t *testing.T) {
 		}
 	}
 }
+
+func TestAFinishedPhaseIsNotTheCurrentOne(t *testing.T) {
+	run := succeededAfter(v1beta1.OperationTeardown, "Preflight Teardown")
+	run.Status.FinishedAt, run.Status.Conditions, run.Status.Waiting = nil, nil, nil
+	for _, smart := range []bool{false, true} {
+		var out bytes.Buffer
+		view := newRunView(&out, smart)
+		view.show(run)
+		view.beat()
+		view.beat()
+		if strings.Contains(out.String(), "◎") {
+			t.Errorf("it prints:\n%s", &out)
+		}
+	}
+}
+
+func TestAFailoverWithoutASwitchHookSaysSo(t *testing.T) {
+	for name, test := range map[string]struct {
+		hooks   []v1beta1.SwitchHook
+		failure *v1beta1.Failure
+		says    bool
+	}{
+		"no hook": {says: true},
+		"a hook":  {hooks: []v1beta1.SwitchHook{{Name: "dns"}}},
+		"failed":  {failure: &v1beta1.Failure{Phase: v1beta1.PhaseCommit}},
+	} {
+		run := succeededAfter(v1beta1.OperationFailover, "Preflight Fence Verify Commit")
+		run.Status.Failover, run.Status.Failure = &v1beta1.FailoverRecord{}, test.failure
+		run.Status.Pinned = &v1beta1.PinnedInputs{}
+		run.Status.Pinned.FromPlan.Failover = &v1beta1.PlanFailover{Switch: test.hooks}
+		var out bytes.Buffer
+		newRunView(&out, false).result(run)
+		if strings.Contains(out.String(), "point DNS at the new cluster yourself") != test.says {
+			t.Errorf("%s prints:\n%s", name, &out)
+		}
+	}
+}

@@ -23,6 +23,7 @@ type runView struct {
 	last     string // the line with the current state
 	painted  bool
 	ended    bool
+	between  bool   // the last phase has finished, and the run waits for nothing
 	beaten   string // the last line that was repeated
 	beats    int    // heartbeats in the current phase
 	lastErr  string // the last error that was printed
@@ -47,9 +48,11 @@ func (v *runView) show(run *v1beta1.RecoveryRun) bool {
 	}
 	v.begun = max(v.begun, v.finished)
 	v.last, v.standing = progress.Current(run), progress.Standing(run)
+	v.between = len(phases) > 0 && v.finished == len(phases) && run.Status.Waiting == nil
 	switch {
 	case run.Finished():
 		v.ended = true
+	case v.between: // a finished phase must not show as the current one
 	case v.smart:
 		cli.Paint(v.w, v.last)
 		v.painted = true
@@ -76,6 +79,10 @@ func (v *runView) result(run *v1beta1.RecoveryRun) {
 	if missing := recovery.NotAsBefore(run); missing != "" {
 		v.line("  warning: " + string(report.Printable([]byte(missing))))
 	}
+	tookOver := run.Status.Failover != nil && recovery.RecoveredAt(run) != nil
+	if tookOver && len(recovery.SwitchCalls(run)) == 0 {
+		v.line("  note: the plan has no switch hook, so point DNS at the new cluster yourself")
+	}
 	for _, line := range progress.Outcome(run) {
 		v.line(line)
 	}
@@ -92,7 +99,7 @@ const firstBeat, everyBeats = 2, 30
 
 // beat prints the current state in a log if a phase takes long, and with -v if it has changed.
 func (v *runView) beat() {
-	if v.smart || v.last == "" || v.ended {
+	if v.smart || v.last == "" || v.ended || v.between {
 		return
 	}
 	v.beats++
