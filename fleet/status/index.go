@@ -31,6 +31,8 @@ type index struct {
 	records map[types.NamespacedName]v1beta1.ClusterRecord
 	// limited has, by plan, why its failover policy cannot do what it says.
 	limited map[types.NamespacedName]string
+	// unarmed has, by plan, why the rate limit keeps its failover policy from starting a run.
+	unarmed map[types.NamespacedName]string
 	// pairs are by plan.
 	pairs map[types.NamespacedName]pairing
 	// holds are by cluster, because runs respect the holds on all plans of a cluster.
@@ -48,7 +50,7 @@ func indexOf(in *Objects, now time.Time) *index {
 		clusters: map[types.NamespacedName]*clusterv1.Cluster{}, clustersHidden: slices.Contains(in.Hidden, clustersResource),
 		runs: map[types.NamespacedName][]*v1beta1.RecoveryRun{}, schedules: map[types.NamespacedName][]*schedule{},
 		outages: map[types.NamespacedName]*v1beta1.FailoverPolicy{}, holds: map[types.NamespacedName][]schedules.Hold{},
-		limited: map[types.NamespacedName]string{}, pairs: map[types.NamespacedName]pairing{},
+		limited: map[types.NamespacedName]string{}, unarmed: map[types.NamespacedName]string{}, pairs: map[types.NamespacedName]pairing{},
 		records: map[types.NamespacedName]v1beta1.ClusterRecord{}, takeovers: map[types.NamespacedName]*v1beta1.RebuiltCluster{},
 	}
 	for _, resource := range in.Hidden {
@@ -81,6 +83,10 @@ func indexOf(in *Objects, now time.Time) *index {
 		if meta.IsStatusConditionFalse(p.Status.Conditions, v1beta1.ConditionReady) && !p.Spec.Suspend {
 			ready := meta.FindStatusCondition(p.Status.Conditions, v1beta1.ConditionReady)
 			x.limited[key(p.Namespace, p.Spec.PlanRef.Name)] = "failover policy " + p.Name + ": " + ready.Message
+		}
+		armed := meta.FindStatusCondition(p.Status.Conditions, v1beta1.ConditionArmed)
+		if armed != nil && armed.Reason == v1beta1.ReasonRateLimited {
+			x.unarmed[key(p.Namespace, p.Spec.PlanRef.Name)] = "failover policy " + p.Name + " is not armed: " + armed.Message
 		}
 	}
 	x.addHolds(in, now)

@@ -77,6 +77,8 @@ type Cluster struct {
 	Holds []Hold `json:"holds,omitempty"`
 	// PolicyProblem is why the failover policy of the plan cannot do what it says.
 	PolicyProblem string `json:"policyProblem,omitempty"`
+	// Unarmed is set while the rate limit keeps that policy from starting a run. It says until when.
+	Unarmed string `json:"unarmed,omitempty"`
 	// Role is empty unless the plan is one of a failover pair. Partners are the other plans.
 	Role     Role     `json:"role,omitempty"`
 	Partners []string `json:"partners,omitempty"`
@@ -144,6 +146,7 @@ func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 	}
 	record := x.records[key(plan.Namespace, c.Name)]
 	c.scheduled = record.Status
+	c.Unarmed = x.unarmed[key(plan.Namespace, plan.Name)]
 	runs := x.runs[key(plan.Namespace, plan.Name)]
 	c.State, c.Reason = x.state(plan, runs)
 	c.Gone = x.gone(plan) && c.State != states.Starting

@@ -103,7 +103,7 @@ func (v statusView) notes() string {
 }
 
 func (v statusView) notesOf(c *status.Cluster) []string {
-	notes := []string{c.Note()}
+	notes := []string{c.Note(), c.Unarmed}
 	if v.verbose {
 		notes = append(notes, v.details(c)...)
 	}

@@ -57,7 +57,13 @@ func troubledFleet(now time.Time) (objects []client.Object) {
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: inFleet("shop")}
 	policy.Spec.PlanRef.Name, policy.Spec.StandbyRef = "shop", &v1beta1.PlanReference{Name: "spare"}
 	policy.Status.Outages = []v1beta1.Outage{{ClusterUID: "cluster", Since: metav1.NewMicroTime(now.Add(-5 * time.Minute))}}
-	return append(objects, over, policy)
+	cooling := &v1beta1.FailoverPolicy{ObjectMeta: inFleet("prod-eu")}
+	cooling.Spec.PlanRef.Name = "prod-eu"
+	cooling.Status.Conditions = []metav1.Condition{{
+		Type: v1beta1.ConditionArmed, Status: metav1.ConditionFalse, Reason: v1beta1.ReasonRateLimited,
+		Message: "the policy started a run recently; the next one can start at 2026-12-01T12:50:00Z",
+	}}
+	return append(objects, over, policy, cooling)
 }
 
 func TestStatusOfATroubledFleet(t *testing.T) {
@@ -91,6 +97,8 @@ dev-1, dev-2: cannot be rebuilt from Git, but has a recovery point:
   clusters/dev/sync.yaml:12: apps/dev/payments.yaml does not exist (commit
   bd2a1b490046)
 prod-eu: failed over to plan prod-us
+prod-eu: failover policy prod-eu is not armed: the policy started a run
+  recently; the next one can start at today 13:50 CET
 prod-us: active for plan prod-eu, at commit a405b39113a4
 shop: failover policy shop reports an outage
 
