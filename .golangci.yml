@@ -187,6 +187,7 @@ linters:
             - github.com/refloat-dev/refloat/manifests
             - github.com/refloat-dev/refloat/providers/capi
             - github.com/refloat-dev/refloat/schedules
+            - github.com/refloat-dev/refloat/recovery/states
             - github.com/refloat-dev/refloat/recovery/teardown/drain
           deny:
             - pkg: github.com/refloat-dev/refloat
