@@ -26,7 +26,7 @@ func SayHold(h *v1beta1.Hold, what string) string {
 
 // HeldInQueue returns the hold that keeps a run from starting; empty if none does.
 func HeldInQueue(o recovery.Observation) string {
-	if schedules.IsSleep(o.Run) { // it fails instead, because nobody expects it hours later
+	if schedules.IsSleep(o.Run) { // a hold makes it fail, because the user does not expect a deletion hours later
 		return ""
 	}
 	for i := range o.Holds {
