@@ -57,9 +57,9 @@ func Sleep(
 }
 
 // KeepAwake keeps a cluster up until a time. Then its schedule deletes it, if it would be down without the wake. A cluster
-// that is running gets a snooze instead, which never brings its teardown forward. The message says when that is, in the
-// time zone of now. If no schedule deletes the cluster, or if one would not allow a snooze of this length, it returns
-// a RefusedError.
+// that is running, or cannot be read, gets a snooze instead, which never brings its teardown forward. The message says
+// when that is, in the time zone of now. If no schedule deletes the cluster, or if one would not allow a snooze of this
+// length, it returns a RefusedError.
 func KeepAwake(ctx context.Context, c client.Client, now, until time.Time, reason string, plan *v1beta1.RecoveryPlan) (string, error) {
 	a, err := readAgenda(ctx, c, plan.Namespace)
 	if err != nil {
@@ -70,7 +70,7 @@ func KeepAwake(ctx context.Context, c client.Client, now, until time.Time, reaso
 		return "", err
 	}
 	hold := snoozed.Hold
-	if !running(ctx, c, plan) {
+	if !mayBeRunning(ctx, c, plan) {
 		hold.GenerateName = schedules.WakePrefix(plan.Name)
 	}
 	a.holds.Items = append(a.holds.Items, *hold)
@@ -90,8 +90,14 @@ func KeepAwake(ctx context.Context, c client.Client, now, until time.Time, reaso
 	return message, Hold(ctx, c, hold)
 }
 
-// running reports whether the cluster of a plan is known to exist, and is neither being deleted nor rebuilt.
-func running(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) bool {
-	cluster, _ := clusterOf(ctx, c, plan)
-	return cluster != nil && cluster.DeletionTimestamp == nil && Underway(ctx, c, plan, v1beta1.OperationRebuild) == nil
+// mayBeRunning is false if the cluster of a plan is known to be missing, or is being deleted or rebuilt.
+func mayBeRunning(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) bool {
+	if Underway(ctx, c, plan, v1beta1.OperationRebuild) != nil {
+		return false
+	}
+	cluster, known := clusterOf(ctx, c, plan)
+	if !known {
+		return true
+	}
+	return cluster != nil && cluster.DeletionTimestamp == nil
 }

@@ -44,6 +44,16 @@ func TestKeepAwakeDoesNotShortenTheLifeOfARunningCluster(t *testing.T) {
 	}
 }
 
+func TestKeepAwakeDoesNotShortenTheLifeOfAnUnknownCluster(t *testing.T) {
+	plan, schedule := weekdays()
+	plan.Spec.Cluster.ManagementClusterSecretRef = &v1beta1.LocalSecretReference{Name: "elsewhere"}
+	saturday := time.Date(2026, 12, 5, 10, 0, 0, 0, time.UTC)
+	got, err := KeepAwake(t.Context(), management(t, schedule), saturday, saturday.Add(2*time.Hour), "woken", plan)
+	if got != "cluster dev stays up until Dec 7 20:00 UTC" || err != nil {
+		t.Errorf("%q, %v", got, err)
+	}
+}
+
 func TestSleep(t *testing.T) {
 	plan, schedule := weekdays()
 	friday := time.Date(2026, 12, 4, 15, 0, 0, 0, time.UTC)
