@@ -20,30 +20,16 @@ import (
 // errorBodyBytes limits how much of an error response is read for the message.
 const errorBodyBytes = 4 << 10
 
-// httpSession opens a smart-HTTP session for a fetch.
-func (r *remote) httpSession(limits Limits) (transport.UploadPackSession, error) {
-	client, closeIdle, err := r.httpTransport(limits)
-	if err != nil {
-		return nil, err
-	}
-	endpoint := r.endpoint
-	session, err := client.NewUploadPackSession(&endpoint, r.httpAuth())
-	if err != nil {
-		return nil, err
-	}
-	return &httpSession{UploadPackSession: session, close: closeIdle}, nil
-}
-
-// httpTransport returns a client for smart HTTP. It follows redirects only while it reads the
+// openHTTP connects with smart HTTP. It follows redirects only while it reads the
 // references, and sends credentials only to the origin that they belong to.
-func (r *remote) httpTransport(limits Limits) (_ transport.Transport, closeIdle func(), _ error) {
+func (r *remote) openHTTP(ctx context.Context, limits Limits) (*connection, error) {
 	config, err := httpclient.TLSConfig("the repository", r.auth.CABundle, nil, nil)
 	if err != nil {
-		return nil, nil, &reachError{why: manifests.NotTrusted, text: err.Error()}
+		return nil, &reachError{why: manifests.NotTrusted, text: err.Error()}
 	}
 	proxy, err := r.proxy()
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	client := httpclient.NewClient(httpclient.Options{TLS: config, Proxy: proxy})
 	// The outer client decides about redirects.
@@ -60,7 +46,17 @@ func (r *remote) httpTransport(limits Limits) (_ transport.Transport, closeIdle 
 		next: &retryablehttp.RoundTripper{Client: client}, bytes: limits.PackBytes,
 	}}
 	options := &githttp.ClientOptions{RedirectPolicy: githttp.FollowInitialRedirects}
-	return githttp.NewClientWithOptions(outer, options), client.HTTPClient.CloseIdleConnections, nil
+	session, err := githttp.NewClientWithOptions(outer, options).NewUploadPackSession(new(r.endpoint), r.httpAuth())
+	if err != nil {
+		return nil, err
+	}
+	// The session itself has nothing to close.
+	c := &connection{uploadPack: session.UploadPack, close: client.HTTPClient.CloseIdleConnections}
+	if c.references, err = session.AdvertisedReferencesContext(ctx); err != nil {
+		c.close()
+		return nil, err
+	}
+	return c, nil
 }
 
 // retryAfter returns how long a server that gets too many requests wants none, up to five minutes; 0 for other
@@ -92,17 +88,6 @@ func (r *remote) httpAuth() transport.AuthMethod {
 		return &githttp.BasicAuth{Username: r.auth.Username, Password: r.auth.Password}
 	}
 	return nil
-}
-
-// httpSession closes its connections when it ends.
-type httpSession struct {
-	transport.UploadPackSession
-	close func()
-}
-
-func (s *httpSession) Close() error {
-	defer s.close()
-	return s.UploadPackSession.Close()
 }
 
 // boundedTransport limits the size of each response.

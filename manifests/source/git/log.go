@@ -70,16 +70,17 @@ func (r *remote) history(ctx context.Context, want target, limits Limits) (*stor
 		got, err := fetchLocal(ctx, r, want, nil, limits)
 		return got.store, err
 	}
-	session, adv, err := r.open(ctx, limits)
+	c, err := r.open(ctx, limits)
 	if err != nil {
 		return nil, err
 	}
-	defer session.Close()
+	defer c.close()
+	adv := c.references
 	wants, depth := tips(adv), 0
 	if offers(adv, want.commit) && adv.Capabilities.Supports(capability.Shallow) {
 		wants, depth = []plumbing.Hash{want.commit}, LogDepth
 	}
-	pack, err := receive(ctx, session, adv, wants, depth)
+	pack, err := c.receive(ctx, wants, depth)
 	if err != nil {
 		return nil, r.interrupted(err, fmt.Sprintf("read the history of commit %s", want.commit))
 	}

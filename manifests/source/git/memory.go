@@ -81,6 +81,18 @@ func (f *fetch) recall(r *remote) (look, bool) {
 	return l, found && l.serves(f.Since, f.Now())
 }
 
+// ask connects to a remote, and remembers its answer.
+func (f *fetch) ask(ctx context.Context, r *remote, limits Limits) (*connection, error) {
+	began := f.Now()
+	c, err := r.open(ctx, limits)
+	if err != nil {
+		f.remember(ctx, r, look{at: began, err: err})
+		return nil, err
+	}
+	f.remember(ctx, r, look{at: began, references: c.references})
+	return c, nil
+}
+
 // remember stores the answer to a request that began at a time.
 func (f *fetch) remember(ctx context.Context, r *remote, l look) {
 	if f.Memory == nil || ctx.Err() != nil { // the end of one caller's time says nothing to the others

@@ -1,7 +1,6 @@
 package git
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -24,13 +23,13 @@ import (
 // commit, else the history of all branches and tags.
 func (f *fetch) download(ctx context.Context, r *remote, limits Limits) (_ fetched, err error) {
 	want, began := f.want, f.Now()
-	session, adv, err := r.open(ctx, limits)
-	f.remember(ctx, r, look{at: began, references: adv, err: err})
+	c, err := f.ask(ctx, r, limits)
 	if err != nil {
 		return fetched{}, err
 	}
+	adv := c.references
 	defer func() {
-		_ = session.Close()
+		c.close()
 		if r.retryAfter > 0 { // some servers limit only downloads
 			f.remember(ctx, r, look{at: began, references: adv, err: err})
 		}
@@ -43,7 +42,7 @@ func (f *fetch) download(ctx context.Context, r *remote, limits Limits) (_ fetch
 		}
 		got := f.held(ctx, adv, tip, ref)
 		if got.store == nil {
-			got, err = r.single(ctx, session, adv, tip, ref, limits)
+			got, err = r.single(ctx, c, tip, ref, limits)
 		}
 		if err == nil && !want.commit.IsZero() && got.commit != want.commit {
 			return fetched{}, movedTag(r.display, ref, got.commit, want.commit)
@@ -51,35 +50,34 @@ func (f *fetch) download(ctx context.Context, r *remote, limits Limits) (_ fetch
 		return got, err
 	}
 	if offers(adv, want.commit) {
-		got, err := r.single(ctx, session, adv, want.commit, want.String(), limits)
+		got, err := r.single(ctx, c, want.commit, want.String(), limits)
 		if err == nil || !refused(err) {
 			return got, err
 		}
 	}
-	_ = session.Close()
+	c.close()
 	return r.fromHistory(ctx, want, limits)
 }
 
+// connection is a session with a server that has sent its references.
+type connection struct {
+	references *packp.AdvRefs
+	// uploadPack can be called only once, and close more often.
+	uploadPack func(context.Context, *packp.UploadPackRequest) (*packp.UploadPackResponse, error)
+	close      func()
+}
+
 // open reads the references of the remote.
-func (r *remote) open(ctx context.Context, limits Limits) (transport.UploadPackSession, *packp.AdvRefs, error) {
-	var (
-		session transport.UploadPackSession
-		err     error
-	)
+func (r *remote) open(ctx context.Context, limits Limits) (*connection, error) {
+	open := r.openHTTP
 	if r.endpoint.Protocol == "ssh" {
-		session, err = r.sshSession(ctx, limits)
-	} else {
-		session, err = r.httpSession(limits)
+		open = r.openSSH
 	}
+	c, err := open(ctx, limits)
 	if err != nil {
-		return nil, nil, r.unreachable(err)
+		return nil, r.unreachable(err)
 	}
-	adv, err := session.AdvertisedReferencesContext(ctx)
-	if err != nil {
-		_ = session.Close()
-		return nil, nil, r.unreachable(err)
-	}
-	return session, adv, nil
+	return c, nil
 }
 
 // resolve returns the object to request, which is the tag object for an annotated tag, and the name
@@ -164,14 +162,8 @@ func refused(err error) bool {
 }
 
 // single fetches one object without history.
-func (r *remote) single(ctx context.Context, session transport.UploadPackSession, adv *packp.AdvRefs,
-	tip plumbing.Hash, ref string, limits Limits,
-) (fetched, error) {
-	depth := 1
-	if !adv.Capabilities.Supports(capability.Shallow) {
-		depth = 0
-	}
-	pack, err := receive(ctx, session, adv, []plumbing.Hash{tip}, depth)
+func (r *remote) single(ctx context.Context, c *connection, tip plumbing.Hash, ref string, limits Limits) (fetched, error) {
+	pack, err := c.receive(ctx, []plumbing.Hash{tip}, 1)
 	if err != nil {
 		return fetched{}, r.interrupted(err, ref+": read its objects")
 	}
@@ -188,13 +180,13 @@ func (r *remote) single(ctx context.Context, session transport.UploadPackSession
 
 // fromHistory reads all branches and tags with their history and extracts the commit.
 func (r *remote) fromHistory(ctx context.Context, want target, limits Limits) (fetched, error) {
-	session, adv, err := r.open(ctx, limits)
+	c, err := r.open(ctx, limits)
 	if err != nil {
 		return fetched{}, err
 	}
-	defer session.Close()
+	defer c.close()
 
-	pack, err := receive(ctx, session, adv, tips(adv), 0)
+	pack, err := c.receive(ctx, tips(c.references), 0)
 	if err != nil {
 		return fetched{}, r.interrupted(err, fmt.Sprintf("read its history to find commit %s", want.commit))
 	}
@@ -221,37 +213,28 @@ func tips(adv *packp.AdvRefs) []plumbing.Hash {
 	return slices.Compact(all)
 }
 
-// receive requests objects and returns the pack. depth 0 means the complete history.
-func receive(ctx context.Context, session transport.UploadPackSession, adv *packp.AdvRefs,
-	wants []plumbing.Hash, depth int,
-) ([]byte, error) {
-	req := packp.NewUploadPackRequestFromCapabilities(adv.Capabilities)
+// receive requests objects and returns the pack. It has the complete history if depth is 0, or if the server cannot cut it.
+func (c *connection) receive(ctx context.Context, wants []plumbing.Hash, depth int) ([]byte, error) {
+	offered := c.references.Capabilities
+	req := packp.NewUploadPackRequestFromCapabilities(offered)
 	req.Wants = wants
-	if depth > 0 {
+	if depth > 0 && offered.Supports(capability.Shallow) {
 		req.Depth = packp.DepthCommits(depth)
-		if err := req.Capabilities.Set(capability.Shallow); err != nil {
-			return nil, err
-		}
+		_ = req.Capabilities.Set(capability.Shallow) // it fails only for wrong arguments
 	}
-	if adv.Capabilities.Supports(capability.NoProgress) {
-		if err := req.Capabilities.Set(capability.NoProgress); err != nil {
-			return nil, err
-		}
+	if offered.Supports(capability.NoProgress) {
+		_ = req.Capabilities.Set(capability.NoProgress)
 	}
-	response, err := session.UploadPack(ctx, req)
+	response, err := c.uploadPack(ctx, req)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = response.Close() }()
-
-	var pack bytes.Buffer
-	if _, err := pack.ReadFrom(demultiplexed(req.Capabilities, response)); err != nil {
-		return nil, err
-	}
-	if pack.Len() == 0 {
+	pack, err := io.ReadAll(demultiplexed(req.Capabilities, response))
+	if err == nil && len(pack) == 0 {
 		return nil, transport.ErrEmptyUploadPackRequest
 	}
-	return pack.Bytes(), nil
+	return pack, err
 }
 
 func demultiplexed(caps *capability.List, r io.Reader) io.Reader {

@@ -88,11 +88,10 @@ func (f *fetch) references(ctx context.Context, r *remote) (*packp.AdvRefs, erro
 			return l.references, l.err
 		}
 	}
-	began := f.Now()
-	session, adv, err := r.open(ctx, f.Limits)
-	f.remember(ctx, r, look{at: began, references: adv, err: err})
-	if err == nil {
-		_ = session.Close()
+	c, err := f.ask(ctx, r, f.Limits)
+	if err != nil {
+		return nil, err
 	}
-	return adv, err
+	c.close()
+	return c.references, nil
 }

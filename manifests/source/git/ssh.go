@@ -21,19 +21,10 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
-// sshSession runs git-upload-pack on the server. The ssh client of go-git is not
+// openSSH runs git-upload-pack on the server. The ssh client of go-git is not
 // used, because it reads the user's ssh configuration and agent, and because its handshake cannot be
 // canceled.
-type sshSession struct {
-	client  *ssh.Client
-	session *ssh.Session
-	in      io.WriteCloser
-	out     io.Reader
-	stop    func() bool
-	adv     *packp.AdvRefs
-}
-
-func (r *remote) sshSession(ctx context.Context, limits Limits) (_ *sshSession, err error) {
+func (r *remote) openSSH(ctx context.Context, limits Limits) (_ *connection, err error) {
 	if r.auth.Proxy != "" {
 		return nil, denied("a proxy is set, but the URL uses ssh: proxies are supported only for https and http")
 	}
@@ -48,30 +39,38 @@ func (r *remote) sshSession(ctx context.Context, limits Limits) (_ *sshSession, 
 		return nil, err
 	}
 	// The handshake and every later read stop when ctx ends.
-	s := &sshSession{stop: context.AfterFunc(ctx, func() { _ = conn.Close() })}
+	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
+	hangUp := func() {
+		stop()
+		_ = conn.Close()
+	}
 	defer func() {
 		if err != nil {
-			s.stop()
-			_ = conn.Close()
+			hangUp()
 		}
 	}()
 	transportConn, channels, requests, err := ssh.NewClientConn(conn, address, config)
 	if err != nil {
 		return nil, hostKeyAdvice(err, address)
 	}
-	s.client = ssh.NewClient(transportConn, channels, requests)
-	if s.session, err = s.client.NewSession(); err != nil {
-		return nil, err
-	}
-	if s.in, err = s.session.StdinPipe(); err != nil {
-		return nil, err
-	}
-	out, err := s.session.StdoutPipe()
+	session, err := ssh.NewClient(transportConn, channels, requests).NewSession()
 	if err != nil {
 		return nil, err
 	}
-	s.out = &boundedReader{ctx: ctx, r: out, left: limits.PackBytes, limit: limits.PackBytes}
-	return s, s.session.Start(transport.UploadPackServiceName + " " + shellQuote(r.endpoint.Path))
+	in, err := session.StdinPipe()
+	if err != nil {
+		return nil, err
+	}
+	out, err := session.StdoutPipe()
+	if err != nil {
+		return nil, err
+	}
+	if err := session.Start(transport.UploadPackServiceName + " " + shellQuote(r.endpoint.Path)); err != nil {
+		return nil, err
+	}
+	s := sshStreams{in: in, out: &boundedReader{ctx: ctx, r: out, left: limits.PackBytes, limit: limits.PackBytes}}
+	references, err := s.references()
+	return &connection{references: references, uploadPack: s.uploadPack, close: hangUp}, err
 }
 
 func (r *remote) sshConfig(address string) (*ssh.ClientConfig, error) {
@@ -149,37 +148,29 @@ func hostKeyAdvice(err error, address string) error {
 	return err
 }
 
-// AdvertisedReferences implements transport.Session.
-func (s *sshSession) AdvertisedReferences() (*packp.AdvRefs, error) {
-	return s.AdvertisedReferencesContext(context.Background())
+// sshStreams are the standard input and output of git-upload-pack.
+type sshStreams struct {
+	in  io.WriteCloser
+	out io.Reader
 }
 
-// AdvertisedReferencesContext reads the references of the server. The connection ends with the
-// context of the session.
-func (s *sshSession) AdvertisedReferencesContext(context.Context) (*packp.AdvRefs, error) {
-	if s.adv != nil {
-		return s.adv, nil
-	}
+// references reads what the server sends first.
+func (s sshStreams) references() (*packp.AdvRefs, error) {
 	adv := packp.NewAdvRefs()
-	if err := adv.Decode(s.out); err != nil {
-		switch {
-		case errors.Is(err, packp.ErrEmptyAdvRefs):
-			return nil, transport.ErrEmptyRemoteRepository
-		case errors.Is(err, packp.ErrEmptyInput):
-			return nil, transport.ErrRepositoryNotFound
-		}
+	switch err := adv.Decode(s.out); {
+	case errors.Is(err, packp.ErrEmptyAdvRefs), err == nil && adv.IsEmpty():
+		return nil, transport.ErrEmptyRemoteRepository
+	case errors.Is(err, packp.ErrEmptyInput):
+		return nil, transport.ErrRepositoryNotFound
+	case err != nil:
 		return nil, err
 	}
-	if adv.IsEmpty() {
-		return nil, transport.ErrEmptyRemoteRepository
-	}
 	transport.FilterUnsupportedCapabilities(adv.Capabilities)
-	s.adv = adv
 	return adv, nil
 }
 
-// UploadPack requests a pack. It can be called only once.
-func (s *sshSession) UploadPack(_ context.Context, req *packp.UploadPackRequest) (*packp.UploadPackResponse, error) {
+// uploadPack needs no context, because the streams end with that of openSSH.
+func (s sshStreams) uploadPack(_ context.Context, req *packp.UploadPackRequest) (*packp.UploadPackResponse, error) {
 	if err := req.Validate(); err != nil {
 		return nil, err
 	}
@@ -194,14 +185,6 @@ func (s *sshSession) UploadPack(_ context.Context, req *packp.UploadPackRequest)
 	}
 	res := packp.NewUploadPackResponse(req)
 	return res, res.Decode(io.NopCloser(s.out))
-}
-
-// Close closes the connection and ignores remaining output.
-func (s *sshSession) Close() error {
-	s.stop()
-	_ = s.session.Close()
-	_ = s.client.Close()
-	return nil
 }
 
 // shellQuote quotes a path as one word for the shell on the server.
