@@ -112,31 +112,31 @@ func parseValidity(text string) (time.Time, error) {
 	return time.Time{}, fmt.Errorf("time %q is not valid: use YYYYMMDD, YYYYMMDDHHMM or YYYYMMDDHHMMSS", printable(text))
 }
 
-// verifySSH returns the fingerprint of the signing key and its principals.
-func verifySSH(signers []allowedSigner, payload, signature []byte, when time.Time) (key, who string, err error) {
+// verifySSH checks an SSH signature. Only the error for a key that is not allowed is a *SignatureError.
+func verifySSH(signers []allowedSigner, payload, signature []byte, when time.Time) (Signature, error) {
 	sig, err := sshsig.Unarmor(signature)
 	if err != nil {
-		return "", "", errors.New("its SSH armor cannot be read")
+		return Signature{}, errors.New("its SSH armor cannot be read")
 	}
-	key = ssh.FingerprintSHA256(sig.PublicKey)
+	key := ssh.FingerprintSHA256(sig.PublicKey)
 	//nolint:staticcheck // named in order to be refused
 	if sig.Signature.Format == ssh.KeyAlgoRSA || sig.Signature.Format == ssh.InsecureKeyAlgoDSA {
-		return key, "", fmt.Errorf("SSH key %s used %s, which is not secure: sign with a newer key or program", key, sig.Signature.Format)
+		return Signature{}, fmt.Errorf("SSH key %s used %s, which is not secure: sign with a newer key or program", key, sig.Signature.Format)
 	}
 	if err := sshsig.Verify(bytes.NewReader(payload), sig, sig.PublicKey, sig.HashAlgorithm, sshNamespace); err != nil {
-		return key, "", fmt.Errorf("it does not match the content (SSH key %s: %w)", key, err)
+		return Signature{}, fmt.Errorf("it does not match the content (SSH key %s: %w)", key, err)
 	}
-	refused := &notAllowedError{key: "SSH key " + key}
+	refused := &SignatureError{Problem: NotAllowed, Key: "SSH key " + key}
 	for _, s := range signers {
 		if !bytes.Equal(s.key.Marshal(), sig.PublicKey.Marshal()) {
 			continue
 		}
-		refused.detail = s.objection(when)
-		if refused.detail == "" {
-			return key, s.principals, nil
+		refused.Detail = s.objection(when)
+		if refused.Detail == "" {
+			return Signature{Method: MethodSSH, Key: key, Signer: s.principals}, nil
 		}
 	}
-	return key, "", refused
+	return Signature{}, refused
 }
 
 // objection returns why a line does not allow a signature with its key; "" if it does.

@@ -48,7 +48,7 @@ func newFetch(o Options) (*fetch, error) {
 	}
 	var err error
 	if f.want, err = o.want(); err == nil {
-		f.verifier, err = newVerifier(o.Verify, f.want)
+		f.verifier, err = newVerifier(o.Verify, f.want, f.main().display)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("repository %s: %w", f.main().display, err)
@@ -78,7 +78,7 @@ func (f *fetch) run(ctx context.Context) (*Snapshot, error) {
 		URL: f.main().display, Ref: got.ref, Commit: got.commit.String(), From: got.from, FetchedAt: got.at, Warnings: warnings,
 	}
 	snap.Origin, snap.Aliases = f.main().clonedFrom()
-	if snap.SignedBy, err = f.verifier.check(got, f.main().display); err != nil {
+	if snap.SignedBy, err = f.verifier.check(got); err != nil {
 		return nil, err
 	}
 	below, err := f.submodules(ctx, got)

@@ -33,7 +33,7 @@ type LogEntry struct {
 // not among its ancestors, or too far back; added can then also have commits of base. Log uses no
 // cache. A wrong signature is no error.
 func Log(ctx context.Context, o Options, base string) (added []LogEntry, contains bool, err error) {
-	keys, err := newVerifier(o.Verify, target{})
+	keys, err := newVerifier(o.Verify, target{}, "")
 	if err != nil {
 		return nil, false, err
 	}

@@ -2,12 +2,10 @@ package git
 
 import (
 	"bytes"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
 	"strings"
-	"time"
 
 	"github.com/ProtonMail/go-crypto/openpgp"
 	"github.com/ProtonMail/go-crypto/openpgp/armor"
@@ -48,35 +46,36 @@ func parseOpenPGPKeys(texts [][]byte) (openPGPKeys, error) {
 	return all, nil
 }
 
-// verify returns the fingerprint of the signing key, its user ID, and when the signature expires.
-func (k openPGPKeys) verify(payload, signature []byte) (key, user string, expires time.Time, err error) {
+// verify checks an OpenPGP signature. Only the error for a key that is not allowed is a *SignatureError.
+func (k openPGPKeys) verify(payload, signature []byte) (Signature, error) {
 	block, err := armor.Decode(bytes.NewReader(signature))
 	if err != nil || block.Type != openpgp.SignatureType {
-		return "", "", expires, errors.New("its OpenPGP armor cannot be read")
+		return Signature{}, errors.New("its OpenPGP armor cannot be read")
 	}
 	body, err := io.ReadAll(io.LimitReader(block.Body, maxSignatureBytes))
 	if err != nil {
-		return "", "", expires, errors.New("its OpenPGP armor cannot be read")
+		return Signature{}, errors.New("its OpenPGP armor cannot be read")
 	}
 	issuer, err := issuerOf(body)
 	if err != nil {
-		return "", "", expires, err
+		return Signature{}, err
 	}
 	made, entity, err := openpgp.VerifyDetachedSignature(openpgp.EntityList(k), bytes.NewReader(payload), bytes.NewReader(body), nil)
 	switch {
 	case errors.Is(err, pgperrors.ErrUnknownIssuer):
-		return issuer, "", expires, &notAllowedError{key: "OpenPGP key " + issuer}
+		return Signature{}, &SignatureError{Problem: NotAllowed, Key: "OpenPGP key " + issuer}
 	case errors.Is(err, pgperrors.ErrKeyExpired):
-		return issuer, "", expires, fmt.Errorf("OpenPGP key %s has expired: extend it, and add the new public key", issuer)
+		return Signature{}, fmt.Errorf("OpenPGP key %s has expired: extend it, and add the new public key", issuer)
 	case errors.Is(err, pgperrors.ErrKeyRevoked):
-		return issuer, "", expires, fmt.Errorf("OpenPGP key %s was revoked", issuer)
+		return Signature{}, fmt.Errorf("OpenPGP key %s was revoked", issuer)
 	case err != nil:
-		return issuer, "", expires, fmt.Errorf("it does not match the content (OpenPGP key %s: %w)", issuer, err)
+		return Signature{}, fmt.Errorf("it does not match the content (OpenPGP key %s: %w)", issuer, err)
 	}
+	result := Signature{Method: MethodOpenPGP, Key: fingerprintOf(entity), Expires: validUntil(entity, made)}
 	if identity := entity.PrimaryIdentity(); identity != nil {
-		user = identity.Name
+		result.Signer = identity.Name
 	}
-	return fingerprintOf(entity), user, validUntil(entity, made), nil
+	return result, nil
 }
 
 // issuerOf returns the key that a signature names. It rejects more than one signature, because the
@@ -93,7 +92,7 @@ func issuerOf(body []byte) (string, error) {
 	}
 	switch {
 	case len(signature.IssuerFingerprint) > 0:
-		return strings.ToUpper(hex.EncodeToString(signature.IssuerFingerprint)), nil
+		return fmt.Sprintf("%X", signature.IssuerFingerprint), nil
 	case signature.IssuerKeyId != nil:
 		return fmt.Sprintf("%016X", *signature.IssuerKeyId), nil
 	}

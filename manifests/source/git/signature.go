@@ -2,7 +2,6 @@ package git
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"strconv"
@@ -64,7 +63,7 @@ type SignatureError struct {
 	// Object is "commit HASH" or "tag NAME".
 	Object  string
 	Problem SignatureProblem
-	// Key is the signing key, if known.
+	// Key is the signing key, with NotAllowed.
 	Key    string
 	Detail string
 }
@@ -108,17 +107,19 @@ func (v *Verify) suits(t *target) error {
 
 // verifier checks signatures against the allowed keys. nil checks nothing.
 type verifier struct {
+	// url names the repository in errors.
+	url     string
 	mode    VerifyMode
 	want    target
 	openPGP openPGPKeys
 	ssh     []allowedSigner
 }
 
-func newVerifier(v *Verify, want target) (*verifier, error) {
+func newVerifier(v *Verify, want target, url string) (*verifier, error) {
 	if v == nil {
 		return nil, nil
 	}
-	made := &verifier{mode: v.Mode, want: want}
+	made := &verifier{url: url, mode: v.Mode, want: want}
 	var err error
 	if made.openPGP, err = parseOpenPGPKeys(v.OpenPGPKeys); err != nil {
 		return nil, err
@@ -135,49 +136,46 @@ func newVerifier(v *Verify, want target) (*verifier, error) {
 func (v *verifier) needsTag() bool { return v != nil && v.mode != VerifyCommit }
 
 // check verifies the signatures of a fetched or cached commit.
-func (v *verifier) check(got fetched, url string) ([]Signature, error) {
+func (v *verifier) check(got fetched) ([]Signature, error) {
 	if v == nil {
 		return nil, nil
 	}
 	raw, err := got.store.read(plumbing.CommitObject, got.commit, metadataBytes)
 	if err != nil {
-		return nil, fmt.Errorf("repository %s: read commit %s: %w", url, got.commit, err)
+		return nil, fmt.Errorf("repository %s: read commit %s: %w", v.url, got.commit, err)
 	}
 	// The hash was verified when the pack was indexed. Local repositories are not indexed.
 	if plumbing.ComputeHash(plumbing.CommitObject, raw) != got.commit {
-		return nil, fmt.Errorf("repository %s: commit %s is damaged", url, got.commit)
+		return nil, fmt.Errorf("repository %s: commit %s is damaged", v.url, got.commit)
 	}
 	var verified []Signature
 	if v.mode != VerifyCommit {
 		s, err := v.tag(got, committed(raw))
 		if err != nil {
-			return nil, at(url, err)
+			return nil, err
 		}
 		verified = append(verified, s)
 	}
 	if v.mode != VerifyTag {
 		s, err := v.commit(raw, got.commit)
 		if err != nil {
-			return nil, at(url, err)
+			return nil, err
 		}
 		verified = append(verified, s)
 	}
 	return verified, nil
 }
 
-func at(url string, err error) error {
-	if failed, ok := errors.AsType[*SignatureError](err); ok {
-		failed.URL = url
-		return failed
-	}
-	return fmt.Errorf("repository %s: %w", url, err)
+// refuse returns the result for an object whose signature is not accepted.
+func (v *verifier) refuse(object string, problem SignatureProblem, detail string) (Signature, error) {
+	return Signature{}, &SignatureError{URL: v.url, Object: object, Problem: problem, Detail: detail}
 }
 
 func (v *verifier) commit(raw []byte, hash plumbing.Hash) (Signature, error) {
 	object := "commit " + hash.String()
 	payload, signature, err := splitCommit(raw)
 	if err != nil {
-		return Signature{}, &SignatureError{Object: object, Problem: Invalid, Detail: err.Error()}
+		return v.refuse(object, Invalid, err.Error())
 	}
 	return v.verify("commit", object, payload, signature, committed(raw))
 }
@@ -186,16 +184,12 @@ func (v *verifier) commit(raw []byte, hash plumbing.Hash) (Signature, error) {
 // be used under a new name.
 func (v *verifier) tag(got fetched, when time.Time) (Signature, error) {
 	raw, name := v.want.signedTag(got)
-	if raw == nil {
-		detail := " (it is a lightweight tag)"
-		if len(got.tags) > 0 {
-			t, _ := parseTag(got.tags[0]) // already parsed when it was fetched
-			return Signature{}, &SignatureError{
-				Object: got.ref, Problem: Invalid,
-				Detail: fmt.Sprintf("the tag object belongs to another tag, %q", t.name),
-			}
-		}
-		return Signature{}, &SignatureError{Object: got.ref, Problem: Unsigned, Detail: detail}
+	switch {
+	case len(got.tags) == 0:
+		return v.refuse(got.ref, Unsigned, " (it is a lightweight tag)")
+	case raw == nil:
+		t, _ := parseTag(got.tags[0]) // already parsed when it was fetched
+		return v.refuse(got.ref, Invalid, fmt.Sprintf("the tag object belongs to another tag, %q", t.name))
 	}
 	payload, signature := splitTag(raw)
 	return v.verify("tag "+name, "tag "+name, payload, signature, when)
@@ -243,49 +237,38 @@ func (t target) signedTag(got fetched) ([]byte, string) {
 // errors.
 func (v *verifier) verify(signed, object string, payload, signature []byte, when time.Time) (Signature, error) {
 	signature = bytes.TrimSpace(signature)
-	result := Signature{Object: signed}
-	var err error
-	switch {
-	case len(signature) == 0:
-		return result, &SignatureError{Object: object, Problem: Unsigned}
-	case len(signature) > maxSignatureBytes:
-		return result, &SignatureError{Object: object, Problem: Invalid, Detail: fmt.Sprintf("it is larger than %d bytes", maxSignatureBytes)}
-	case framed(signature, openPGPArmor, openPGPEnd):
-		result.Method = MethodOpenPGP
-		err = recovered(func() (err error) {
-			result.Key, result.Signer, result.Expires, err = v.openPGP.verify(payload, signature)
-			return err
-		})
-	case framed(signature, sshArmor, sshEnd):
-		result.Method = MethodSSH
-		err = recovered(func() (err error) {
-			result.Key, result.Signer, err = verifySSH(v.ssh, payload, signature, when)
-			return err
-		})
-	default:
-		err = errors.New("it is not exactly one OpenPGP or SSH signature")
+	if len(signature) == 0 {
+		return v.refuse(object, Unsigned, "")
 	}
-	if err == nil {
-		result.Signer = printable(result.Signer)
-		return result, nil
+	var result Signature
+	err := recovered(func() (err error) {
+		switch {
+		case len(signature) > maxSignatureBytes:
+			err = fmt.Errorf("it is larger than %d bytes", maxSignatureBytes)
+		case framed(signature, openPGPArmor, openPGPEnd):
+			result, err = v.openPGP.verify(payload, signature)
+		case framed(signature, sshArmor, sshEnd):
+			result, err = verifySSH(v.ssh, payload, signature, when)
+		default:
+			err = errors.New("it is not exactly one OpenPGP or SSH signature")
+		}
+		return err
+	})
+	if notAllowed, ok := errors.AsType[*SignatureError](err); ok {
+		notAllowed.URL, notAllowed.Object = v.url, object
+		return Signature{}, notAllowed
 	}
-	failed := &SignatureError{Object: object, Problem: Invalid, Key: result.Key, Detail: printable(err.Error())}
-	if notAllowed, ok := errors.AsType[*notAllowedError](err); ok {
-		failed.Problem, failed.Key, failed.Detail = NotAllowed, cmp.Or(notAllowed.key, "an unknown key"), notAllowed.detail
+	if err != nil {
+		return v.refuse(object, Invalid, printable(err.Error()))
 	}
-	return result, failed
+	result.Object, result.Signer = signed, printable(result.Signer)
+	return result, nil
 }
 
 // framed reports whether the text is exactly one armored block.
 func framed(text []byte, begin, end string) bool {
 	return bytes.HasPrefix(text, []byte(begin)) && bytes.HasSuffix(text, []byte(end)) && bytes.Count(text, []byte("-----BEGIN")) == 1
 }
-
-// notAllowedError means that the key of a signature is not in the list. The signature may be valid
-// or impossible to check.
-type notAllowedError struct{ key, detail string }
-
-func (e *notAllowedError) Error() string { return e.key + " is not allowed" + e.detail }
 
 // committed returns the committer time of a commit.
 func committed(raw []byte) time.Time {

@@ -1,7 +1,7 @@
 package git
 
 import (
-	"encoding/hex"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -9,6 +9,8 @@ import (
 	"github.com/ProtonMail/go-crypto/openpgp"
 	"github.com/ProtonMail/go-crypto/openpgp/packet"
 	"golang.org/x/crypto/ssh"
+
+	"github.com/refloat-dev/refloat/internal/deadline"
 )
 
 // The methods of a Signature.
@@ -50,7 +52,7 @@ func (v *Verify) Expiring() (all []Signer) {
 }
 
 func fingerprintOf(e *openpgp.Entity) string {
-	return strings.ToUpper(hex.EncodeToString(e.PrimaryKey.Fingerprint))
+	return fmt.Sprintf("%X", e.PrimaryKey.Fingerprint)
 }
 
 // compareEnds orders dates. Zero means never.
@@ -88,16 +90,16 @@ func signsUntil(e *openpgp.Entity) time.Time {
 	if len(subkeys) == 0 {
 		return primaryEnd(e)
 	}
-	return slices.MinFunc([]time.Time{primaryEnd(e), slices.MaxFunc(subkeys, compareEnds)}, compareEnds)
+	return deadline.Earlier(primaryEnd(e), slices.MaxFunc(subkeys, compareEnds))
 }
 
 // validUntil returns when a verified signature expires: with its primary key, its subkey or by itself.
 func validUntil(e *openpgp.Entity, s *packet.Signature) time.Time {
-	ends := []time.Time{primaryEnd(e), endOf(s.CreationTime, s.SigLifetimeSecs)}
+	end := deadline.Earlier(primaryEnd(e), endOf(s.CreationTime, s.SigLifetimeSecs))
 	for _, sub := range e.Subkeys {
 		if s.CheckKeyIdOrFingerprint(sub.PublicKey) {
-			ends = append(ends, endOf(sub.PublicKey.CreationTime, sub.Sig.KeyLifetimeSecs))
+			end = deadline.Earlier(end, endOf(sub.PublicKey.CreationTime, sub.Sig.KeyLifetimeSecs))
 		}
 	}
-	return slices.MinFunc(ends, compareEnds)
+	return end
 }
