@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/go-git/go-git/v5/plumbing"
-
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -151,10 +149,6 @@ func (f *fetch) from(ctx context.Context, r *remote) (fetched, error) {
 	return got, err
 }
 
-// lookup returns the objects of a commit if the cache has them, so that a reference that has not moved
-// needs no download. It never finds an annotated tag.
-type lookup func(tip plumbing.Hash) *store
-
 func (f *fetch) read(ctx context.Context, r *remote) (fetched, error) {
 	done, err := f.turn(ctx, r)
 	if err != nil {
@@ -164,11 +158,7 @@ func (f *fetch) read(ctx context.Context, r *remote) (fetched, error) {
 	limits := f.Limits
 	limits.PackBytes = f.budget.bytes
 	if r.local() {
-		var cached lookup
-		if f.CacheDir != "" {
-			cached = func(tip plumbing.Hash) *store { return f.packs.load(ctx, tip, f.budget) }
-		}
-		got, err := fetchLocal(ctx, r, f.want, cached, limits)
+		got, err := f.fetchLocal(ctx, r, limits)
 		if err != nil {
 			return fetched{}, err
 		}

@@ -73,9 +73,8 @@ func isRepository(dir string) bool {
 	return true
 }
 
-// fetchLocal reads a commit from a local repository. Unless cached is nil, it packs the objects, so
-// that the commit stays available when the repository changes.
-func fetchLocal(ctx context.Context, r *remote, want target, cached lookup, limits Limits) (fetched, error) {
+// readLocal reads a commit from a local repository. The result has no pack.
+func (r *remote) readLocal(want target) (fetched, error) {
 	repo, err := r.openLocal()
 	if err != nil {
 		return fetched{}, err
@@ -95,15 +94,23 @@ func fetchLocal(ctx context.Context, r *remote, want target, cached lookup, limi
 	if !want.commit.IsZero() && commit != want.commit {
 		return fetched{}, movedTag(r.display, ref, commit, want.commit)
 	}
-	got := fetched{commit: commit, ref: ref, store: st, tags: tags}
-	if cached == nil {
-		return got, nil
+	return fetched{commit: commit, ref: ref, store: st, tags: tags}, nil
+}
+
+// fetchLocal is readLocal for a fetch. With a cache it packs the objects, so that the commit stays available when the
+// repository changes.
+func (f *fetch) fetchLocal(ctx context.Context, r *remote, limits Limits) (fetched, error) {
+	got, err := r.readLocal(f.want)
+	if err != nil || f.CacheDir == "" {
+		return got, err
 	}
-	got.store = cached(tip)
-	if got.store != nil {
-		return got, nil
+	if len(got.tags) == 0 { // tags are saved only with a new pack
+		if cached := f.packs.load(ctx, got.commit, f.budget); cached != nil {
+			got.store = cached
+			return got, nil
+		}
 	}
-	return r.packedAlone(ctx, st, got, limits)
+	return r.packedAlone(ctx, got.store, got, limits)
 }
 
 // packedAlone gives a commit a pack and a store that contain only its own objects.

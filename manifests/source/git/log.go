@@ -67,7 +67,7 @@ func Log(ctx context.Context, o Options, base string) (added []LogEntry, contain
 // history returns a store with the wanted commit and its ancestors.
 func (r *remote) history(ctx context.Context, want target, limits Limits) (*store, error) {
 	if r.local() {
-		got, err := fetchLocal(ctx, r, want, nil, limits)
+		got, err := r.readLocal(want)
 		return got.store, err
 	}
 	c, err := r.open(ctx, limits)
