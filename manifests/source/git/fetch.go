@@ -93,9 +93,9 @@ func (f *fetch) run(ctx context.Context) (*Snapshot, error) {
 	return snap, nil
 }
 
-// findRemote returns a pinned commit from the cache, else asks the remotes in order. The strings
-// are warnings.
-func (f *fetch) findRemote(ctx context.Context) (fetched, []string, error) {
+// findRemote returns a pinned commit from the cache, else asks the remotes in order. The warnings
+// explain why a mirror was used.
+func (f *fetch) findRemote(ctx context.Context) (_ fetched, warnings []string, _ error) {
 	if got, ok := f.pinned(ctx); ok {
 		return got, nil, nil
 	}
@@ -103,7 +103,10 @@ func (f *fetch) findRemote(ctx context.Context) (fetched, []string, error) {
 	for i, r := range f.remotes {
 		got, err := f.from(ctx, r)
 		if err == nil {
-			return got, f.skipped(failures, r), nil
+			for _, failure := range failures {
+				warnings = append(warnings, fmt.Sprintf("%v; mirror %s was used instead", failure, r.display))
+			}
+			return got, warnings, nil
 		}
 		failures = append(failures, f.scrub(ctx, err))
 		if !tryNext(err) || ctx.Err() != nil {
@@ -190,15 +193,6 @@ func (f *fetch) keep(got fetched, r *remote) (fetched, error) {
 		return fetched{}, fmt.Errorf("store commit %s in the cache: %w", got.commit, err)
 	}
 	return got, nil
-}
-
-// skipped returns warnings that explain why a mirror was used.
-func (f *fetch) skipped(failures []error, served *remote) []string {
-	var warnings []string
-	for _, err := range failures {
-		warnings = append(warnings, fmt.Sprintf("%v; mirror %s was used instead", err, served.display))
-	}
-	return warnings
 }
 
 // tryNext reports whether another remote may have the requested commit. Commits are the same

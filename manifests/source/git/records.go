@@ -94,10 +94,7 @@ func removeBeside(pack string) {
 // inFolder lists the files that match a pattern. Special characters in the name of the folder have
 // no effect.
 func inFolder(folder, pattern string) []string {
-	names, err := fs.Glob(os.DirFS(folder), pattern)
-	if err != nil {
-		return nil
-	}
+	names, _ := fs.Glob(os.DirFS(folder), pattern) // it fails only for an invalid pattern
 	for i, name := range names {
 		names[i] = filepath.Join(folder, name)
 	}

@@ -143,19 +143,6 @@ func (s *store) peel(hash plumbing.Hash) (plumbing.Hash, [][]byte, error) {
 	return plumbing.ZeroHash, nil, errors.New("too many tags point to each other")
 }
 
-// extract packs one commit without its history.
-func (s *store) extract(ctx context.Context, commit plumbing.Hash, limits Limits) ([]byte, error) {
-	objects, err := s.reachable(ctx, commit, limits)
-	if err != nil {
-		return nil, err
-	}
-	hashes := make([]plumbing.Hash, len(objects))
-	for i, o := range objects {
-		hashes[i] = o.hash
-	}
-	return s.encode(ctx, hashes, limits)
-}
-
 type objectID struct {
 	kind plumbing.ObjectType
 	hash plumbing.Hash
@@ -201,12 +188,20 @@ func (s *store) reachable(ctx context.Context, commit plumbing.Hash, limits Limi
 	return objects, nil
 }
 
-// encode writes objects to a pack without deltas.
-func (s *store) encode(ctx context.Context, hashes []plumbing.Hash, limits Limits) ([]byte, error) {
+// extract packs one commit without its history, and without deltas.
+func (s *store) extract(ctx context.Context, commit plumbing.Hash, limits Limits) ([]byte, error) {
+	objects, err := s.reachable(ctx, commit, limits)
+	if err != nil {
+		return nil, err
+	}
+	var hashes []plumbing.Hash
+	for _, o := range objects {
+		hashes = append(hashes, o.hash)
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var pack bytes.Buffer
-	err := recovered(func() error {
+	err = recovered(func() error {
 		view := &objectView{Storage: *memory.NewStorage(), store: s, ctx: ctx}
 		_, err := packfile.NewEncoder(&boundedWriter{w: &pack, left: limits.PackBytes}, view, false).Encode(hashes, 0)
 		return err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/go-git/go-git/v5/plumbing"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/source/versions"
 )
 
@@ -47,13 +48,7 @@ func (t target) acceptsTag(name string) bool {
 }
 
 func (o Options) want() (target, error) {
-	given := 0
-	for _, s := range []string{o.Branch, o.Tag, o.SemVer, o.Name} {
-		if s != "" {
-			given++
-		}
-	}
-	if given > 1 {
+	if given := text.Without([]string{o.Branch, o.Tag, o.SemVer, o.Name}, ""); len(given) > 1 {
 		return target{}, fmt.Errorf("only one of branch %q, tag %q, version range %q and name %q can be set", o.Branch, o.Tag, o.SemVer, o.Name)
 	}
 	var (

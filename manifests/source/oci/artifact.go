@@ -5,6 +5,7 @@ package oci
 import (
 	"archive/tar"
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"errors"
 	"fmt"
@@ -28,16 +29,6 @@ type Limits struct {
 	Entries int
 }
 
-func (l Limits) withDefaults() Limits {
-	if l.Bytes <= 0 {
-		l.Bytes = 100 << 20
-	}
-	if l.Entries <= 0 {
-		l.Entries = 50_000
-	}
-	return l
-}
-
 // Unpacked is the content of an archive.
 type Unpacked struct {
 	Files *tree.Tree
@@ -51,7 +42,8 @@ type Unpacked struct {
 
 // Unpack unpacks an archive.
 func Unpack(data []byte, limits Limits) (*Unpacked, error) {
-	limits = limits.withDefaults()
+	limits.Bytes = cmp.Or(limits.Bytes, 100<<20)
+	limits.Entries = cmp.Or(limits.Entries, 50_000)
 	unzipped, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
 		return nil, errors.New("the layer is not a gzip archive")
