@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/hashicorp/go-retryablehttp"
+	"oras.land/oras-go/v2/registry/remote"
 
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests"
@@ -17,26 +18,39 @@ import (
 
 const mostRedirects = 10
 
-// client is an HTTP client for one Ref. It retries requests and trusts the configured certificates.
-// It adds no credentials itself.
-type client struct {
-	*http.Client
-	// close closes all idle connections.
-	close func()
+// session is the download of one archive or layer.
+type session struct {
+	*address
+	// client retries requests and trusts the configured certificates. It adds no credentials itself.
+	client *http.Client
+	limits Limits
+	cache  Cache
+	// repo is set for a registry.
+	repo *remote.Repository
 }
 
-func newClient(auth Auth) (*client, error) {
+// download returns an archive, and the digest of its manifest if it is from a registry.
+func (f *Fetcher) download(ctx context.Context, r *address, limits Limits) (data []byte, manifest string, err error) {
+	auth := r.ref.Auth
 	config, err := httpclient.TLSConfig("the chart repository", auth.CABundle, auth.ClientCert, auth.ClientKey)
 	if err != nil {
-		return nil, &InvalidError{Message: err.Error()}
+		return nil, "", &InvalidError{Message: err.Error()}
 	}
 	retrying := httpclient.NewClient(httpclient.Options{TLS: config})
+	defer retrying.HTTPClient.CloseIdleConnections()
 	// The outer client decides about redirects.
 	retrying.HTTPClient.CheckRedirect = httpclient.NoRedirect
-	return &client{
-		Client: &http.Client{Transport: &retryablehttp.RoundTripper{Client: retrying}, CheckRedirect: checkRedirect},
-		close:  retrying.HTTPClient.CloseIdleConnections,
-	}, nil
+	client := &http.Client{Transport: &retryablehttp.RoundTripper{Client: retrying}, CheckRedirect: checkRedirect}
+	s := &session{address: r, client: client, limits: limits, cache: NewCache(f.CacheDir)}
+	if r.url.Scheme == "oci" {
+		return s.fetchOCI(ctx)
+	}
+	idx, err := f.index(ctx, s)
+	if err != nil {
+		return nil, "", err
+	}
+	data, err = s.fetchHTTP(ctx, idx)
+	return data, "", err
 }
 
 // checkRedirect removes credentials when a redirect leads to another origin, and rejects redirects
@@ -60,7 +74,7 @@ func sameOrigin(a, b *url.URL) bool {
 }
 
 // get reads one address. It returns errNotModified if the file still has the ETag of d.
-func (r *address) get(ctx context.Context, c *client, d *download) ([]byte, error) {
+func (r *session) get(ctx context.Context, d *download) ([]byte, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, d.url.String(), nil)
 	if err != nil {
 		return nil, &InvalidError{Message: r.secrets.clean(fmt.Sprintf("chart repository %s: the URL of the %s is not valid", r.display, d.what))}
@@ -77,7 +91,7 @@ func (r *address) get(ctx context.Context, c *client, d *download) ([]byte, erro
 			req.SetBasicAuth(a.Username, a.Password)
 		}
 	}
-	res, err := c.Do(req)
+	res, err := r.client.Do(req)
 	if err != nil {
 		return nil, r.failed(ctx, err)
 	}

@@ -33,10 +33,10 @@ var errNotModified = errors.New("not modified")
 // getChanged reads an address, with a conditional request if the cache has its last content. The server is always asked,
 // so it notices a file that was replaced, and credentials that no longer work. The caller calls keep when it has checked
 // the content, because the server would go on to confirm a damaged copy.
-func (f *Fetcher) getChanged(ctx context.Context, r *address, c *client, d download) (data []byte, keep func(), err error) {
-	etag, kept := f.recall(r, d.url.String(), d.limit)
+func (r *session) getChanged(ctx context.Context, d download) (data []byte, keep func(), err error) {
+	etag, kept := r.recall(d.url.String(), d.limit)
 	d.etag = etag
-	data, err = r.get(ctx, c, &d)
+	data, err = r.get(ctx, &d)
 	if errors.Is(err, errNotModified) {
 		return kept, func() {}, nil
 	}
@@ -45,15 +45,15 @@ func (f *Fetcher) getChanged(ctx context.Context, r *address, c *client, d downl
 			return
 		}
 		if d.changes && kept != nil {
-			_ = os.Remove(NewCache(f.CacheDir).path(digestOf(kept)))
+			_ = os.Remove(r.cache.path(digestOf(kept)))
 		}
-		NewCache(f.CacheDir).Remember(d.url.String(), r.reader()+d.etag, data)
+		r.cache.Remember(d.url.String(), r.reader()+d.etag, data)
 	}, err
 }
 
 // recall returns the ETag and the content that an address had the last time, if the same credentials have read it.
-func (f *Fetcher) recall(r *address, at string, limit int64) (etag string, data []byte) {
-	note, data := NewCache(f.CacheDir).Recall(at, limit)
+func (r *session) recall(at string, limit int64) (etag string, data []byte) {
+	note, data := r.cache.Recall(at, limit)
 	if etag, same := strings.CutPrefix(note, r.reader()); same {
 		return etag, data
 	}

@@ -90,17 +90,3 @@ func (f *Fetcher) keep(got *Layer) {
 		_ = NewCache(f.CacheDir).put(got.Digest, got.Data) // a full disk must not fail a rebuild
 	}
 }
-
-// download returns an archive, and the digest of its manifest if it is from a registry.
-func (f *Fetcher) download(ctx context.Context, r *address, limits Limits) (data []byte, manifest string, err error) {
-	c, err := newClient(r.ref.Auth)
-	if err != nil {
-		return nil, "", err
-	}
-	defer c.close()
-	if r.url.Scheme == "oci" {
-		return f.fetchOCI(ctx, r, c, limits)
-	}
-	data, err = f.fetchHTTP(ctx, r, c, limits)
-	return data, "", err
-}

@@ -28,12 +28,8 @@ type indexEntry struct {
 	URLs    []string `json:"urls"`
 }
 
-// fetchHTTP downloads an archive through the repository's index.
-func (f *Fetcher) fetchHTTP(ctx context.Context, r *address, c *client, limits Limits) ([]byte, error) {
-	idx, err := f.index(ctx, r, c, limits)
-	if err != nil {
-		return nil, err
-	}
+// fetchHTTP downloads an archive that the repository's index lists.
+func (r *session) fetchHTTP(ctx context.Context, idx *index) ([]byte, error) {
 	entry, err := r.choose(idx)
 	if err != nil {
 		return nil, err
@@ -42,10 +38,10 @@ func (f *Fetcher) fetchHTTP(ctx context.Context, r *address, c *client, limits L
 	if err != nil {
 		return nil, err
 	}
-	data, keep, err := f.getChanged(ctx, r, c, download{
+	data, keep, err := r.getChanged(ctx, download{
 		url:        at,
 		authorized: r.ref.PassCredentials || sameOrigin(at, r.url),
-		limit:      limits.ArchiveBytes,
+		limit:      r.limits.ArchiveBytes,
 		what:       "archive of chart " + printable(r.ref.Name),
 	})
 	if errors.Is(err, errNotThere) {
@@ -125,7 +121,7 @@ func (r *address) archiveURL(e indexEntry) (*url.URL, error) {
 }
 
 // index reads the repository's index once.
-func (f *Fetcher) index(ctx context.Context, r *address, c *client, limits Limits) (*index, error) {
+func (f *Fetcher) index(ctx context.Context, r *session) (*index, error) {
 	key := fmt.Sprintf("%s %q", r.url, r.ref.Auth)
 	unlock, err := f.indexLocks.Lock(ctx, key)
 	if err != nil {
@@ -137,7 +133,7 @@ func (f *Fetcher) index(ctx context.Context, r *address, c *client, limits Limit
 	}
 	at := *r.url
 	at.Path = strings.TrimRight(at.Path, "/") + "/index.yaml"
-	data, keep, err := f.getChanged(ctx, r, c, download{url: &at, authorized: true, limit: limits.IndexBytes, what: "index", changes: true})
+	data, keep, err := r.getChanged(ctx, download{url: &at, authorized: true, limit: r.limits.IndexBytes, what: "index", changes: true})
 	if errors.Is(err, errNotThere) {
 		return nil, Invalidf("chart repository %s has no index.yaml: check the address", r.display)
 	}

@@ -6,8 +6,6 @@ import (
 	"regexp"
 	"slices"
 
-	"oras.land/oras-go/v2/registry/remote"
-
 	"github.com/refloat-dev/refloat/manifests/source/versions"
 )
 
@@ -58,7 +56,7 @@ func (f *Fetcher) FetchLayer(ctx context.Context, ref LayerRef) (*Layer, error) 
 
 // artifactTag returns the tag to request. For a range, it is the one with the highest version. Such
 // tags must be a full version, with or without a v, and match the filter.
-func (r *address) artifactTag(ctx context.Context, repo *remote.Repository) (string, error) {
+func (r *session) artifactTag(ctx context.Context) (string, error) {
 	text, filter := r.artifact.SemVer, r.artifact.Filter
 	if text == "" {
 		return r.ref.Version, nil
@@ -70,7 +68,7 @@ func (r *address) artifactTag(ctx context.Context, repo *remote.Repository) (str
 	if err != nil {
 		return "", Invalidf("%q is not a regular expression", printable(filter))
 	}
-	tags, err := r.tags(ctx, repo)
+	tags, err := r.tags(ctx)
 	if err != nil {
 		return "", err
 	}

@@ -24,34 +24,25 @@ const LayerType = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
 
 const legacyChartLayer = "application/tar+gzip"
 
-// repository returns a client for the repository in its registry.
-func (r *address) repository(c *client) (*remote.Repository, error) {
+// fetchOCI downloads the layer of a chart or an artifact. It also returns the digest of the manifest.
+func (r *session) fetchOCI(ctx context.Context) (data []byte, manifest string, err error) {
 	ref, err := registry.ParseReference(r.ociPath())
 	if err != nil || ref.Reference != "" {
-		return nil, Invalidf("%s %s: %q is not a valid repository: do not add the version to the address",
+		return nil, "", Invalidf("%s %s: %q is not a valid repository: do not add the version to the address",
 			r.what, r.display, printable(r.ociPath()))
 	}
-	return &remote.Repository{
+	login := auth.Credential{Username: r.ref.Auth.Username, Password: r.ref.Auth.Password, AccessToken: r.ref.Auth.BearerToken}
+	r.repo = &remote.Repository{
 		Reference: ref, PlainHTTP: r.ref.PlainHTTP, MaxMetadataBytes: mostMetadata, SkipReferrersGC: true,
-		Client: &auth.Client{Client: c.Client, Cache: auth.NewCache(), Credential: auth.StaticCredential(ref.Host(), auth.Credential{
-			Username: r.ref.Auth.Username, Password: r.ref.Auth.Password, AccessToken: r.ref.Auth.BearerToken,
-		})},
-	}, nil
-}
-
-// fetchOCI downloads the layer of a chart or an artifact. It also returns the digest of the manifest.
-func (f *Fetcher) fetchOCI(ctx context.Context, r *address, c *client, limits Limits) (data []byte, manifest string, err error) {
-	repo, err := r.repository(c)
+		Client: &auth.Client{Client: r.client, Cache: auth.NewCache(), Credential: auth.StaticCredential(ref.Host(), login)},
+	}
+	reference, err := r.reference(ctx)
 	if err != nil {
 		return nil, "", err
 	}
-	reference, err := r.reference(ctx, repo)
-	if err != nil {
-		return nil, "", err
-	}
-	desc, err := repo.Resolve(ctx, reference)
+	desc, err := r.repo.Resolve(ctx, reference)
 	if errors.Is(err, errdef.ErrNotFound) {
-		tags, _ := r.tags(ctx, repo)
+		tags, _ := r.tags(ctx)
 		if r.what == artifacts { // its tags need not be versions
 			return nil, "", &NotFoundError{what: artifacts, Repository: r.display, Version: printable(reference), Near: nearNames(tags, reference)}
 		}
@@ -62,45 +53,33 @@ func (f *Fetcher) fetchOCI(ctx context.Context, r *address, c *client, limits Li
 	}
 	// Docker Hub counts the download of a manifest as a pull, but not the HEAD request above.
 	at := fmt.Sprint(r.ociPath(), "@", desc.Digest, " ", r.ref.MediaType)
-	if _, kept := f.recall(r, at, limits.ArchiveBytes); kept != nil {
+	if _, kept := r.recall(at, r.limits.ArchiveBytes); kept != nil {
 		return kept, desc.Digest.String(), nil
 	}
-	layer, err := r.layer(ctx, repo, desc, limits)
+	layer, err := r.layer(ctx, desc)
 	if err != nil {
 		return nil, "", err
 	}
-	if data, err = r.blob(ctx, repo, layer); err == nil {
-		NewCache(f.CacheDir).Remember(at, r.reader(), data)
-	}
-	return data, desc.Digest.String(), err
-}
-
-// blob downloads a layer and checks its size and digest.
-func (r *address) blob(ctx context.Context, repo *remote.Repository, layer ocispec.Descriptor) ([]byte, error) {
-	body, err := repo.Blobs().Fetch(ctx, layer)
+	data, err = content.FetchAll(ctx, r.repo.Blobs(), layer) // it checks the size and the digest
 	if err != nil {
-		return nil, r.ociFailed(ctx, err)
+		return nil, "", r.ociFailed(ctx, err)
 	}
-	defer body.Close()
-	data, err := content.ReadAll(body, layer)
-	if err != nil {
-		return nil, r.ociFailed(ctx, err)
-	}
-	return data, nil
+	r.cache.Remember(at, r.reader(), data)
+	return data, desc.Digest.String(), nil
 }
 
 // reference returns the tag or digest to request. It lists tags only for a range.
-func (r *address) reference(ctx context.Context, repo *remote.Repository) (string, error) {
+func (r *session) reference(ctx context.Context) (string, error) {
 	want := r.ref.Version
 	switch {
 	case r.ref.Manifest != "":
 		return r.ref.Manifest, nil
 	case r.what == artifacts:
-		return r.artifactTag(ctx, repo)
+		return r.artifactTag(ctx)
 	case isExact(want), !isRange(want):
 		return tagOf(want), nil
 	}
-	tags, err := r.tags(ctx, repo)
+	tags, err := r.tags(ctx)
 	if err != nil {
 		return "", err
 	}
@@ -118,9 +97,9 @@ func (r *address) reference(ctx context.Context, repo *remote.Repository) (strin
 func tagOf(version string) string { return strings.ReplaceAll(version, "+", "_") }
 
 // tags returns the tags of the repository. Those of a chart are converted to versions.
-func (r *address) tags(ctx context.Context, repo *remote.Repository) ([]string, error) {
+func (r *session) tags(ctx context.Context) ([]string, error) {
 	var all []string
-	err := repo.Tags(ctx, "", func(page []string) error {
+	err := r.repo.Tags(ctx, "", func(page []string) error {
 		for _, tag := range page {
 			if r.what != artifacts {
 				tag = strings.ReplaceAll(tag, "_", "+")
@@ -138,43 +117,34 @@ func (r *address) tags(ctx context.Context, repo *remote.Repository) ([]string, 
 	return all, nil
 }
 
-// layers returns the layers in a manifest.
-func (r *address) layers(ctx context.Context, repo *remote.Repository, desc ocispec.Descriptor) ([]ocispec.Descriptor, error) {
-	if desc.Size > mostMetadata {
-		return nil, fmt.Errorf("%s %s: the manifest is larger than %d bytes: %w", r.what, r.display, mostMetadata, ErrLimit)
-	}
-	text, err := content.FetchAll(ctx, repo, desc)
-	if err != nil {
-		return nil, r.ociFailed(ctx, err)
-	}
-	var manifest ocispec.Manifest
-	if err := json.Unmarshal(text, &manifest); err != nil {
-		return nil, r.malformed()
-	}
-	return manifest.Layers, nil
-}
-
 func (r *address) malformed() error {
 	return Invalidf("%s %s: the manifest of %s is malformed", r.what, r.display, printable(r.ociName()))
 }
 
 // layer returns the first layer that the request accepts.
-func (r *address) layer(ctx context.Context, repo *remote.Repository, desc ocispec.Descriptor, limits Limits) (ocispec.Descriptor, error) {
-	layers, err := r.layers(ctx, repo, desc)
+func (r *session) layer(ctx context.Context, desc ocispec.Descriptor) (l ocispec.Descriptor, err error) {
+	if desc.Size > mostMetadata {
+		return l, fmt.Errorf("%s %s: the manifest is larger than %d bytes: %w", r.what, r.display, mostMetadata, ErrLimit)
+	}
+	text, err := content.FetchAll(ctx, r.repo, desc)
 	if err != nil {
-		return ocispec.Descriptor{}, err
+		return l, r.ociFailed(ctx, err)
 	}
-	at := slices.IndexFunc(layers, r.accepts)
+	var manifest ocispec.Manifest
+	if json.Unmarshal(text, &manifest) != nil {
+		return l, r.malformed()
+	}
+	at := slices.IndexFunc(manifest.Layers, r.accepts)
 	if at < 0 {
-		return ocispec.Descriptor{}, r.noLayer(desc, layers)
+		return l, r.noLayer(desc, manifest.Layers)
 	}
-	l := layers[at]
+	l = manifest.Layers[at]
 	switch {
 	case l.Digest.Validate() != nil, l.Digest.Algorithm() != ocidigest.SHA256, l.Size < 0:
 		return l, r.malformed()
-	case l.Size > limits.ArchiveBytes:
+	case l.Size > r.limits.ArchiveBytes:
 		return l, fmt.Errorf("%s %s: the archive of %s is larger than %d bytes: %w",
-			r.what, r.display, printable(r.ociName()), limits.ArchiveBytes, ErrLimit)
+			r.what, r.display, printable(r.ociName()), r.limits.ArchiveBytes, ErrLimit)
 	}
 	return l, nil
 }
