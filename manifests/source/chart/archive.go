@@ -203,8 +203,8 @@ func compatible(want, version string) bool {
 	if want == "" {
 		return true
 	}
-	_, ok, err := pick([]string{version}, want)
-	return ok && err == nil
+	picked, _ := pick([]string{version}, want) // an invalid range allows none
+	return picked != ""
 }
 
 // ReadFile returns one of the chart's files, for example another values file.

@@ -77,14 +77,20 @@ func (r *address) choose(idx *index) (indexEntry, error) {
 	for i, e := range entries {
 		versions[i] = e.Version
 	}
-	version, ok, err := pick(versions, r.ref.Version)
+	version, err := r.versionAmong(versions)
 	if err != nil {
 		return indexEntry{}, err
 	}
-	if !ok {
-		return indexEntry{}, r.noVersion(versions)
-	}
 	return entries[slices.Index(versions, version)], nil
+}
+
+// versionAmong returns the version that the reference asks for, or an error that suggests others.
+func (r *address) versionAmong(versions []string) (string, error) {
+	version, err := pick(versions, r.ref.Version)
+	if err == nil && version == "" {
+		return "", r.noVersion(versions)
+	}
+	return version, err
 }
 
 func (r *address) noVersion(versions []string) error {

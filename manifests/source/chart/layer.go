@@ -75,7 +75,7 @@ func (r *session) artifactTag(ctx context.Context) (string, error) {
 	candidates := slices.Sorted(slices.Values(tags))
 	candidates = slices.DeleteFunc(candidates, func(tag string) bool { return !matches.MatchString(tag) })
 	slices.Reverse(candidates) // of equal versions, the last tag wins
-	if tag, found, err := highest(candidates, text, versions.Spelling{}); found || err != nil {
+	if tag, err := highest(candidates, text, versions.Spelling{}); tag != "" || err != nil {
 		return tag, err
 	}
 	return "", r.noVersion(tags)

@@ -83,14 +83,8 @@ func (r *session) reference(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	version, ok, err := pick(tags, want)
-	if err != nil {
-		return "", err
-	}
-	if !ok {
-		return "", r.noVersion(tags)
-	}
-	return tagOf(version), nil
+	version, err := r.versionAmong(tags)
+	return tagOf(version), err
 }
 
 // tagOf converts a version to a tag, which cannot contain a plus sign.

@@ -13,10 +13,10 @@ import (
 
 // pick selects a version like Helm and Flux: the exact string, else the highest version in the
 // range. Prereleases count only if the range includes them. It ignores versions that are not
-// semantic versions. The second result is false if no version matches.
-func pick(names []string, want string) (string, bool, error) {
+// semantic versions. It returns "" if no version matches.
+func pick(names []string, want string) (string, error) {
 	if want != "" && slices.Contains(names, want) {
-		return want, true, nil
+		return want, nil
 	}
 	return highest(names, cmp.Or(want, "*"), lenient)
 }
@@ -24,14 +24,13 @@ func pick(names []string, want string) (string, bool, error) {
 // lenient is how Helm reads the versions of charts.
 var lenient = versions.Spelling{Short: true}
 
-// highest returns the first of the highest versions in a range, and whether there is one.
-func highest(names []string, within string, spelling versions.Spelling) (string, bool, error) {
+// highest returns the first of the highest versions in a range; "" if there is none.
+func highest(names []string, within string, spelling versions.Spelling) (string, error) {
 	inRange, err := versions.Parse(within, spelling)
 	if err != nil {
-		return "", false, Invalidf("%v", err)
+		return "", Invalidf("%v", err)
 	}
-	chosen := cmp.Or(inRange.Matching(names)...)
-	return chosen, chosen != "", nil
+	return cmp.Or(inRange.Matching(names)...), nil
 }
 
 // shownNear limits how many versions a message suggests.
@@ -41,8 +40,8 @@ const shownNear = 5
 // only prereleases.
 func nearVersions(names []string) ([]string, bool) {
 	sorted := lenient.Sorted(names)
-	_, released, _ := pick(sorted, "")
-	return sorted[:min(shownNear, len(sorted))], len(sorted) > 0 && !released
+	release, _ := pick(sorted, "")
+	return sorted[:min(shownNear, len(sorted))], len(sorted) > 0 && release == ""
 }
 
 // nearNames returns the names that are most similar to a missing name.
@@ -62,9 +61,6 @@ func isExact(version string) bool {
 
 // isRange reports whether the text is a version range; "" counts as one.
 func isRange(version string) bool {
-	if version == "" {
-		return true
-	}
-	_, err := semver.NewConstraint(version)
+	_, err := semver.NewConstraint(cmp.Or(version, "*"))
 	return err == nil
 }
