@@ -2,6 +2,7 @@ package chart
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"fmt"
 	"io"
@@ -41,17 +42,18 @@ func (f File) IsTemplate() bool { return strings.Contains("/"+f.Name, "/template
 
 // String returns a name for messages: chart podinfo 6.7.0, or chart charts/podinfo.
 func (c *Chart) String() string {
-	if c.Dir != "" {
+	switch {
+	case c.Dir != "":
 		return "chart " + c.Dir
+	case c.Name == "": // Helm has not loaded it yet
+		return "the chart"
 	}
 	return fmt.Sprintf("chart %s %s", c.Name, c.Version)
 }
 
 // FromArchive reads a packed chart.
 func FromArchive(data []byte, limits Limits) (*Chart, error) {
-	limits = limits.withDefaults()
-	u := &unpacker{limits: limits, bytes: limits.ExpandedBytes}
-	files, err := u.archive(data, "", 0)
+	files, err := newUnpacker(limits).archive(data, "", 0)
 	if err != nil {
 		return nil, err
 	}
@@ -64,6 +66,11 @@ type unpacker struct {
 	limits Limits
 	bytes  int64
 	files  int
+}
+
+func newUnpacker(limits Limits) *unpacker {
+	limits = limits.withDefaults()
+	return &unpacker{limits: limits, bytes: limits.ExpandedBytes}
 }
 
 // packed matches packed subcharts at any level.
@@ -83,9 +90,6 @@ func (u *unpacker) archive(data []byte, at string, depth int) ([]File, error) {
 	}
 	var all []File
 	for _, f := range loaded {
-		if u.files++; u.files > u.limits.Files {
-			return nil, fmt.Errorf("it contains more than %d files: %w", u.limits.Files, ErrLimit)
-		}
 		data := bytes.Clone(f.Data) // Helm's buffer can be twice as large, and the chart stays in memory
 		more, err := u.add(File{path.Join(at, f.Name), data}, depth)
 		if err != nil {
@@ -96,9 +100,12 @@ func (u *unpacker) archive(data []byte, at string, depth int) ([]File, error) {
 	return all, nil
 }
 
-// add unpacks a file if it is a packed chart. Otherwise Helm's loader would unpack it, which has no
+// add counts a file, and unpacks it if it is a packed chart. Otherwise Helm's loader would unpack it, which has no
 // limit across several archives.
 func (u *unpacker) add(f File, depth int) ([]File, error) {
+	if u.files++; u.files > u.limits.Files {
+		return nil, fmt.Errorf("it contains more than %d files: %w", u.limits.Files, ErrLimit)
+	}
 	if !packed.MatchString(f.Name) {
 		return []File{f}, nil
 	}
@@ -151,17 +158,10 @@ func (c *Chart) Load() (loaded *helmchart.Chart, err error) {
 	}
 	loaded, err = helmloader.LoadFiles(files)
 	if err != nil {
-		return nil, Invalidf("%s cannot be read: %s", c.loadName(), printable(err.Error()))
+		return nil, Invalidf("%s cannot be read: %s", c, printable(err.Error()))
 	}
 	arrange(loaded)
 	return loaded, nil
-}
-
-func (c *Chart) loadName() string {
-	if c.Name == "" && c.Dir == "" {
-		return "the chart"
-	}
-	return c.String()
 }
 
 // arrange sorts what Helm's loader returns in random order. If two templates have the same name,
@@ -169,10 +169,7 @@ func (c *Chart) loadName() string {
 func arrange(c *helmchart.Chart) {
 	dependencies := slices.Clone(c.Dependencies())
 	slices.SortStableFunc(dependencies, func(a, b *helmchart.Chart) int {
-		if byName := strings.Compare(a.Name(), b.Name()); byName != 0 {
-			return byName
-		}
-		return strings.Compare(a.Metadata.Version, b.Metadata.Version)
+		return cmp.Or(strings.Compare(a.Name(), b.Name()), strings.Compare(a.Metadata.Version, b.Metadata.Version))
 	})
 	c.SetDependencies(dependencies...)
 	slices.SortFunc(c.Templates, func(a, b *common.File) int { return strings.Compare(a.Name, b.Name) })

@@ -77,7 +77,7 @@ func sameOrigin(a, b *url.URL) bool {
 func (r *session) get(ctx context.Context, d *download) ([]byte, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, d.url.String(), nil)
 	if err != nil {
-		return nil, &InvalidError{Message: r.secrets.clean(fmt.Sprintf("chart repository %s: the URL of the %s is not valid", r.display, d.what))}
+		return nil, &InvalidError{Message: r.clean(fmt.Sprintf("chart repository %s: the URL of the %s is not valid", r.display, d.what))}
 	}
 	req.Header.Set("User-Agent", "refloat")
 	if d.etag != "" {
@@ -145,7 +145,7 @@ func (r *address) failed(ctx context.Context, err error) error {
 	for errors.As(err, &urlErr) {
 		err = urlErr.Err
 	}
-	return r.unreachable(manifests.NoAnswer, r.secrets.clean(err.Error()))
+	return r.unreachable(manifests.NoAnswer, r.clean(err.Error()))
 }
 
 func (r *address) unreachable(why manifests.Why, reason string) error {

@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -17,12 +18,7 @@ type noun string
 // artifacts is a registry with artifacts that are not charts.
 const artifacts noun = "registry"
 
-func (n noun) String() string {
-	if n == "" {
-		return "chart repository"
-	}
-	return string(n)
-}
+func (n noun) String() string { return cmp.Or(string(n), "chart repository") }
 
 // InvalidError means that the request or the chart is invalid. A retry does not help.
 type InvalidError struct {
@@ -48,18 +44,15 @@ type NotFoundError struct {
 }
 
 func (e *NotFoundError) Error() string {
-	what := fmt.Sprintf("no chart %s", e.Name)
+	what, next := "no chart "+e.Name, "check its name and version"
 	switch {
-	case e.what == artifacts && e.Version == "":
-		what = "no artifact at this address, or the credentials cannot read it"
 	case e.what == artifacts:
-		what = fmt.Sprintf("no artifact %q", e.Version)
+		what, next = fmt.Sprintf("no artifact %q", e.Version), "check the address and the reference"
+		if e.Version == "" {
+			what = "no artifact at this address, or the credentials cannot read it"
+		}
 	case e.Version != "":
 		what = fmt.Sprintf("no version of chart %s that matches %q", e.Name, e.Version)
-	}
-	next := "check its name and version"
-	if e.what == artifacts {
-		next = "check the address and the reference"
 	}
 	switch {
 	case e.Prerelease:
@@ -81,12 +74,9 @@ func (e *DigestError) Error() string {
 		"if the change is expected, pin the new digest", e.Name, e.Version, e.Repository, e.Got, e.Want)
 }
 
-// secrets are strings that must not appear in messages.
-type secrets struct{ text.Secrets }
-
 // clean removes secrets, also in URL-encoded form, and control characters from a text.
-func (s secrets) clean(text string) string {
-	return printable(s.Mask(text))
+func (r *address) clean(text string) string {
+	return printable(r.secrets.Mask(text))
 }
 
 // printable removes control characters from untrusted text and limits its length.

@@ -148,7 +148,7 @@ func (f *Fetcher) index(ctx context.Context, r *session) (*index, error) {
 	}
 	idx, err := parseIndex(data)
 	if err != nil {
-		return nil, Invalidf("chart repository %s: its index.yaml is not valid: %s", r.display, r.secrets.clean(err.Error()))
+		return nil, Invalidf("chart repository %s: its index.yaml is not valid: %s", r.display, r.clean(err.Error()))
 	}
 	keep()
 	f.indexes.Store(key, idx)

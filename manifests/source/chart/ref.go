@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	ocidigest "github.com/opencontainers/go-digest"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Ref identifies a chart and its repository.
@@ -65,7 +67,7 @@ type address struct {
 	ref     Ref
 	url     *url.URL
 	display string
-	secrets secrets
+	secrets text.Secrets
 	// artifact is the request for a layer, if what is artifacts.
 	artifact LayerRef
 	// keep is that of getChanged for the archive; nil if it has not come from an index.

@@ -32,8 +32,7 @@ type TreeOptions struct {
 // Symbolic links must not leave the repository. files must ensure this, as the file system of a
 // snapshot does.
 func FromFS(ctx context.Context, files fs.FS, dir string, o TreeOptions) (*Chart, error) {
-	limits := o.Limits.withDefaults()
-	t := &treeReader{ctx: ctx, files: files, options: o, unpack: &unpacker{limits: limits, bytes: limits.ExpandedBytes}}
+	t := &treeReader{ctx: ctx, files: files, options: o, unpack: newUnpacker(o.Limits)}
 	return t.chart(path.Clean(dir), 0)
 }
 
@@ -108,9 +107,6 @@ func (t *treeReader) walk(c *Chart, rules *ignore.Rules, at string, depth int) e
 
 func (t *treeReader) file(c *Chart, name string, info fs.FileInfo) error {
 	u := t.unpack
-	if u.files++; u.files > u.limits.Files {
-		return fmt.Errorf("it contains more than %d files: %w", u.limits.Files, ErrLimit)
-	}
 	if u.bytes -= info.Size(); u.bytes < 0 {
 		return fmt.Errorf("it contains more than %d bytes: %w", u.limits.ExpandedBytes, ErrLimit)
 	}
