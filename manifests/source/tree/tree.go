@@ -15,7 +15,7 @@ import (
 
 // Tree is a read-only file tree. After it is built, it is safe for concurrent use.
 type Tree struct {
-	base  fs.FS // contains everything that is not in files; nil for none
+	base  fs.FS // contains everything that is not in files, and refuses invalid paths
 	files map[string]file
 	dirs  map[string]map[string]bool // directory -> names that files add to it
 }
@@ -29,14 +29,16 @@ type file struct {
 
 // New returns an empty tree.
 func New() *Tree {
-	return &Tree{files: map[string]file{}, dirs: map[string]map[string]bool{".": {}}}
+	return &Tree{base: empty{}, files: map[string]file{}, dirs: map[string]map[string]bool{".": {}}}
 }
 
 // Over adds files to a tree or replaces them. The keys are slash-separated paths. Invalid paths are
-// ignored.
+// ignored. base may be nil.
 func Over(base fs.FS, files map[string][]byte) *Tree {
 	t := New()
-	t.base = base
+	if base != nil {
+		t.base = base
+	}
 	for name, content := range files {
 		t.put(name, file{content: content})
 	}
@@ -87,9 +89,6 @@ func OriginIn(files fs.FS, name string) string {
 
 // Open implements fs.FS.
 func (t *Tree) Open(name string) (fs.File, error) {
-	if err := valid("open", name); err != nil {
-		return nil, err
-	}
 	if f, ok := t.files[name]; ok {
 		return f.open(path.Base(name))
 	}
@@ -98,29 +97,19 @@ func (t *Tree) Open(name string) (fs.File, error) {
 		dir := directoryInfo(name)
 		return OpenDirectory(dir, entries, &fs.PathError{Op: "read", Path: dir.Name(), Err: fs.ErrInvalid}), err
 	}
-	if t.base != nil {
-		return t.base.Open(name)
-	}
-	return nil, missing("open", name)
+	return t.base.Open(name)
 }
 
 // ReadDir implements fs.ReadDirFS.
 func (t *Tree) ReadDir(name string) ([]fs.DirEntry, error) {
-	if err := valid("readdir", name); err != nil {
+	own, isOwn := t.dirs[name]
+	below, err := fs.ReadDir(t.base, name)
+	if err != nil && !isOwn {
 		return nil, err
 	}
-	own, isOwn := t.dirs[name]
 	entries := map[string]fs.DirEntry{}
-	if t.base != nil {
-		below, err := fs.ReadDir(t.base, name)
-		if err != nil && !isOwn {
-			return nil, err
-		}
-		for _, e := range below {
-			entries[e.Name()] = e
-		}
-	} else if !isOwn {
-		return nil, missing("readdir", name)
+	for _, e := range below {
+		entries[e.Name()] = e
 	}
 	for child := range own {
 		i, err := t.Lstat(path.Join(name, child))
@@ -144,49 +133,44 @@ func (t *Tree) ReadFile(name string) ([]byte, error) {
 		}
 		return slices.Clone(f.content), nil
 	}
-	if t.base != nil && t.dirs[name] == nil {
-		return fs.ReadFile(t.base, name)
+	if t.dirs[name] != nil {
+		return fs.ReadFile(empty{}, name)
 	}
-	return nil, missing("open", name)
+	return fs.ReadFile(t.base, name)
 }
 
 // Stat implements fs.StatFS.
-func (t *Tree) Stat(name string) (fs.FileInfo, error) { return t.stat("stat", name, fs.Stat) }
+func (t *Tree) Stat(name string) (fs.FileInfo, error) { return t.stat(name, fs.Stat) }
 
 // Lstat implements fs.ReadLinkFS.
-func (t *Tree) Lstat(name string) (fs.FileInfo, error) { return t.stat("lstat", name, fs.Lstat) }
+func (t *Tree) Lstat(name string) (fs.FileInfo, error) { return t.stat(name, fs.Lstat) }
 
-func (t *Tree) stat(op, name string, below func(fs.FS, string) (fs.FileInfo, error)) (fs.FileInfo, error) {
-	if err := valid(op, name); err != nil {
-		return nil, err
-	}
+func (t *Tree) stat(name string, below func(fs.FS, string) (fs.FileInfo, error)) (fs.FileInfo, error) {
 	if f, ok := t.files[name]; ok {
 		return f.stat(path.Base(name))
 	}
 	if t.dirs[name] != nil {
 		return directoryInfo(name), nil
 	}
-	if t.base != nil {
-		return below(t.base, name)
-	}
-	return nil, missing(op, name)
+	return below(t.base, name)
 }
 
 // ReadLink implements fs.ReadLinkFS.
 func (t *Tree) ReadLink(name string) (string, error) {
-	if _, own := t.files[name]; !own && t.dirs[name] == nil && t.base != nil {
+	if _, own := t.files[name]; !own && t.dirs[name] == nil {
 		return fs.ReadLink(t.base, name)
 	}
 	return "", &fs.PathError{Op: "readlink", Path: name, Err: fs.ErrInvalid}
 }
 
-func valid(op, name string) error {
-	if !fs.ValidPath(name) {
-		return &fs.PathError{Op: op, Path: name, Err: fs.ErrInvalid}
-	}
-	return nil
-}
+// empty is the base of a tree that has only its own files.
+type empty struct{}
 
-func missing(op, name string) error {
-	return &fs.PathError{Op: op, Path: name, Err: fs.ErrNotExist}
+// Open implements fs.FS.
+func (empty) Open(name string) (fs.File, error) {
+	cause := fs.ErrNotExist
+	if !fs.ValidPath(name) {
+		cause = fs.ErrInvalid
+	}
+	return nil, &fs.PathError{Op: "open", Path: name, Err: cause}
 }
