@@ -123,7 +123,7 @@ func (t *Texts) Quoted(message string) bool {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	for text := range t.distinctive {
-		if len(text) <= len(message) && strings.Contains(message, text) {
+		if strings.Contains(message, text) {
 			return true
 		}
 	}
@@ -168,24 +168,19 @@ func In(value []byte) []string {
 }
 
 // Leaves returns the strings and numbers in a value of an object, without the keys.
-func Leaves(v any) []string {
-	var all []string
-	switch v := v.(type) {
-	case map[string]any:
-		for _, below := range v {
-			all = append(all, Leaves(below)...)
+func Leaves(tree any) (all []string) {
+	nested.Any(tree, func(value any) bool {
+		switch v := value.(type) {
+		case map[string]any, []any:
+		case nil, bool: // not confidential, and hiding them would garble messages
+		case string:
+			all = append(all, v)
+		case float64: // the form that users write
+			all = append(all, strconv.FormatFloat(v, 'f', -1, 64))
+		default:
+			all = append(all, fmt.Sprint(v))
 		}
-	case []any:
-		for _, below := range v {
-			all = append(all, Leaves(below)...)
-		}
-	case string:
-		all = append(all, v)
-	case float64: // the form that users write
-		all = append(all, strconv.FormatFloat(v, 'f', -1, 64))
-	case nil, bool: // not confidential, and hiding them would garble messages
-	default:
-		all = append(all, fmt.Sprint(v))
-	}
+		return false
+	})
 	return all
 }

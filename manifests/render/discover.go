@@ -28,11 +28,7 @@ func isKustomizationName(name string) bool {
 
 // IsManifestName reports whether a file has the extension of YAML or JSON.
 func IsManifestName(name string) bool {
-	switch path.Ext(name) {
-	case ".yaml", ".yml", ".json":
-		return true
-	}
-	return false
+	return slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(name))
 }
 
 // discover walks a directory. It does not enter directories with their own kustomization, because

@@ -1,7 +1,6 @@
 package render
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -52,7 +51,7 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 	file := path.Join(dir, name)
 	s.overlay[file] = content
 	s.fetched[file] = url
-	s.r.warnings.addf("%s:%d: %s was fetched from the network, so the commit does not pin its content", k.file, k.doc.at(n), shownURL(n.Value))
+	s.r.warnings.addf("%s:%d: %s was fetched from the network, so the commit does not pin its content", k.file, k.doc.at(n), url)
 	n.Value, n.Tag, n.Style = name, "!!str", 0
 	k.changed = true
 	s.resources.add(file, false)
@@ -78,17 +77,16 @@ func download(ctx context.Context, address string) ([]byte, error) {
 	if res.StatusCode != http.StatusOK {
 		return nil, fmt.Errorf("the server answered %d", res.StatusCode)
 	}
-	var content bytes.Buffer
-	if _, err := content.ReadFrom(io.LimitReader(res.Body, maxFileBytes+1)); err != nil {
+	content, err := io.ReadAll(io.LimitReader(res.Body, maxFileBytes+1))
+	switch {
+	case err != nil:
 		return nil, errors.New("the connection was interrupted")
-	}
-	if content.Len() > maxFileBytes {
+	case len(content) > maxFileBytes:
 		return nil, fmt.Errorf("it is larger than %d bytes", maxFileBytes)
-	}
-	if page.Match(content.Bytes()) {
+	case page.Match(content):
 		return nil, errors.New("the server answered with a web page, not with a manifest")
 	}
-	return content.Bytes(), nil
+	return content, nil
 }
 
 // page matches the start of a web page. Code hosts return one if the URL does not point to the raw

@@ -239,16 +239,12 @@ func textOf(file string, data []byte) ([]byte, error) {
 	if i := bytes.IndexByte(data, 0); i >= 0 {
 		return nil, inputErrorf(file, lineAt(data, i), "contains a NUL byte, so it is not a text file")
 	}
-	if !utf8.Valid(data) {
-		at := 0
-		for at < len(data) {
-			c, size := utf8.DecodeRune(data[at:])
-			if c == utf8.RuneError && size == 1 {
-				break
-			}
-			at += size
+	line := 0
+	for text := range bytes.Lines(data) {
+		line++
+		if !utf8.Valid(text) {
+			return nil, inputErrorf(file, line, "is not valid UTF-8")
 		}
-		return nil, inputErrorf(file, lineAt(data, at), "is not valid UTF-8")
 	}
 	return data, nil
 }

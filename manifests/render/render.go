@@ -242,13 +242,12 @@ func (r *renderer) missing(unit string, err error) error {
 		parent = path.Dir(parent)
 		entries, readErr = fs.ReadDir(r.files, parent)
 	}
-	names := make([]string, 0, len(entries))
+	var names []string
 	for _, e := range entries {
 		if !strings.HasPrefix(e.Name(), ".") {
 			names = append(names, e.Name())
 		}
 	}
-	slices.Sort(names)
 	const shown = 12
 	return &MissingPathError{Path: unit, Where: r.where, Parent: parent, Entries: text.Some(names, shown)}
 }

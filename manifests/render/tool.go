@@ -132,7 +132,7 @@ func relocated(files fs.FS, err error) error {
 		}
 		return err
 	}
-	if fault := (*manifests.Problem)(nil); errors.As(err, &fault) {
+	if fault, ok := errors.AsType[*manifests.Problem](err); ok {
 		fault.File = tree.OriginIn(files, fault.File)
 	}
 	return err
@@ -202,8 +202,8 @@ func withoutOwnFiles(err error, known map[string]manifests.Object) error {
 		}
 		return errors.Join(all...)
 	}
-	fault := (*manifests.Problem)(nil)
-	if !errors.As(err, &fault) {
+	fault, ok := errors.AsType[*manifests.Problem](err)
+	if !ok {
 		return err
 	}
 	if from, ok := known[fault.File]; ok {

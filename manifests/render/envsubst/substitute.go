@@ -40,6 +40,8 @@ const (
 // ErrUnset means that a variable has neither a value nor a default.
 var ErrUnset = errors.New("has no value")
 
+var errSyntax = errors.New("has a variable that cannot be parsed: write $${ for a literal ${")
+
 var validName = regexp.MustCompile(`^[_[:alpha:]][_[:alpha:][:digit:]]*$`)
 
 // Values are the values of variables by name.
@@ -165,25 +167,21 @@ func Expression(text string, values Values) string {
 
 // replace limits the input of the library, because the library cannot be interrupted.
 func replace(text string, values Values, lenient bool) (replaced string, err error) {
-	if !strings.Contains(text, "${") {
-		// The library also replaces $$ by $.
-		if !strings.Contains(text, "$$") {
-			return text, nil
-		}
+	if !strings.Contains(text, "${") && !strings.Contains(text, "$$") { // the library also replaces $$ by $
+		return text, nil
 	}
 	if err := checkText(text, values); err != nil {
 		return "", err
 	}
 	defer func() {
 		if recover() != nil {
-			err = fmt.Errorf("has a variable that cannot be parsed: write $${ for a literal ${")
+			err = errSyntax
 		}
 	}()
 	size, missing := len(text), ""
 	replaced, err = envsubst.Eval(text, func(name string) (string, bool) {
 		value, ok := values[name]
 		if size += len(value); size > maxText {
-			missing = ""
 			return "", false
 		}
 		if ok = ok || lenient; !ok {
@@ -198,7 +196,7 @@ func replace(text string, values Values, lenient bool) (replaced string, err err
 		return "", fmt.Errorf("uses the variable %s, which %w: set it, write ${%s:=default}, or $${%s} for the literal text (known: %s)",
 			missing, ErrUnset, missing, missing, known(values))
 	case err != nil:
-		return "", fmt.Errorf("has a variable that cannot be parsed: write $${ for a literal ${")
+		return "", errSyntax
 	}
 	return replaced, nil
 }

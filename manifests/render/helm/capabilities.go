@@ -99,12 +99,9 @@ func WithKnown(c *chart.Chart, installed []string, known map[schema.GroupKind]bo
 		}
 	}
 	for group, versions := range versionsNamed(c) {
-		if len(versions) != 1 {
-			continue
-		}
-		for version := range versions {
+		if versions = text.Distinct(versions); len(versions) == 1 {
 			for _, gk := range kinds[group] {
-				all = appendVersions(all, gk, version)
+				all = appendVersions(all, gk, versions[0])
 			}
 		}
 	}
@@ -112,18 +109,15 @@ func WithKnown(c *chart.Chart, installed []string, known map[schema.GroupKind]bo
 }
 
 // versionsNamed returns the API versions that the chart's templates mention, by group.
-func versionsNamed(c *chart.Chart) map[string]map[string]bool {
-	found := map[string]map[string]bool{}
+func versionsNamed(c *chart.Chart) map[string][]string {
+	found := map[string][]string{}
 	for _, f := range c.Files {
 		if !f.IsTemplate() {
 			continue
 		}
 		for _, named := range groupVersion.FindAllSubmatch(f.Data, -1) {
 			group := string(named[1])
-			if found[group] == nil {
-				found[group] = map[string]bool{}
-			}
-			found[group][string(named[2])] = true
+			found[group] = append(found[group], string(named[2]))
 		}
 	}
 	return found

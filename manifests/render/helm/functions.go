@@ -71,14 +71,14 @@ type observations struct {
 	// existing is as in job, and missed as in output.
 	existing map[manifests.ID][]byte
 	missed   []manifests.ID
-	lookups  map[string]bool
+	lookups  []string
 	names    bool
 	// clock and chance are as in output.
 	clock, chance bool
 }
 
 func (o *observations) lookup(apiVersion, kind, namespace, name string) {
-	what := strings.Trim(strings.TrimSpace(apiVersion+" "+kind), " ")
+	what := strings.TrimSpace(apiVersion + " " + kind)
 	switch {
 	case name != "" && namespace != "":
 		what += " " + namespace + "/" + name
@@ -87,15 +87,12 @@ func (o *observations) lookup(apiVersion, kind, namespace, name string) {
 	case namespace != "":
 		what += " in " + namespace
 	}
-	if o.lookups == nil {
-		o.lookups = map[string]bool{}
-	}
 	const most = 100
 	what = printable(what)
-	if len(o.lookups) >= most || o.lookups[what] {
+	if len(o.lookups) >= most || slices.Contains(o.lookups, what) {
 		return
 	}
-	o.lookups[what] = true
+	o.lookups = append(o.lookups, what)
 	if apiVersion == "v1" && (kind == "Secret" || kind == "ConfigMap") && name != "" {
 		o.missed = append(o.missed, manifests.ID{Kind: kind, Namespace: namespace, Name: name})
 	}
@@ -103,7 +100,7 @@ func (o *observations) lookup(apiVersion, kind, namespace, name string) {
 
 func (o *observations) warnings(chart string) []string {
 	var all []string
-	for what := range o.lookups {
+	for _, what := range o.lookups {
 		all = append(all, fmt.Sprintf("%s looks up %s in the cluster: it is rendered as if this did not exist, as on a new cluster", chart, what))
 	}
 	if o.names {

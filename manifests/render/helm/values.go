@@ -130,15 +130,10 @@ func listSafe(value string) string {
 	if strings.HasPrefix(value, "{") && strings.HasSuffix(value, "}") {
 		return value
 	}
-	var b strings.Builder
-	for i := range len(value) {
-		if value[i] == ',' && (i == 0 || value[i-1] != '\\') {
-			b.WriteByte('\\')
-		}
-		b.WriteByte(value[i])
-	}
-	return b.String()
+	return commaEscapes.Replace(value)
 }
+
+var commaEscapes = strings.NewReplacer(`\,`, `\,`, `,`, `\,`)
 
 // guarded calls a parser of parameters. It drops the parser's error, because it contains the value.
 func guarded(name string, parse func() error) (err error) {
