@@ -147,14 +147,9 @@ const unversioned, versioned = "kustomize-(devel)", "kustomize-v5.8.1"
 
 // object converts a resource and finds its location in the repository. The object is zero if it is left out.
 func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
-	c, unwritable, err := convert(res)
-	switch {
-	case unwritable:
-		return manifests.Object{}, inputErrorf(s.root, 0, "kustomize built %s, which cannot be written as JSON: %s",
-			res.CurId(), kustomizeReason(err.Error()))
-	case err != nil:
-		return manifests.Object{}, inputErrorf(s.root, 0, "kustomize built %s, which cannot be read: %s",
-			res.CurId(), kustomizeReason(err.Error()))
+	c, err := convert(res)
+	if err != nil {
+		return manifests.Object{}, inputErrorf(s.root, 0, "kustomize built %s, which %v", res.CurId(), err)
 	}
 	content := c.content
 	if err := s.resources.restore(content, c.placeholders); err != nil {

@@ -13,7 +13,7 @@ import (
 // The API server would reject them, or they would never match.
 var setByServer = []string{
 	"managedFields", "uid", "resourceVersion", "generation", "selfLink",
-	"deletionTimestamp", "deletionGracePeriodSeconds",
+	"creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds",
 }
 
 // lastApplied is an annotation that contains a copy of the whole object, including Secrets.
@@ -21,7 +21,7 @@ const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
 
 // normalize removes fields that are not desired state and sets the default namespace. It returns a
 // warning for fields that the user would not expect to be removed.
-func normalize(o *manifests.Object, namespace string) []string {
+func normalize(o *manifests.Object, namespace string) []manifests.Problem {
 	metadata, ok := o.Object["metadata"].(map[string]any)
 	if !ok {
 		return nil
@@ -35,15 +35,15 @@ func normalize(o *manifests.Object, namespace string) []string {
 		return nil
 	}
 	slices.Sort(dropped)
-	return []string{fmt.Sprintf("%s: %s: ignored %v: only the API server can set them", o.Origin, o.ID(), dropped)}
+	return manifests.Warnings(fmt.Sprintf("%s: %s: ignored %v: only the API server can set them", o.Origin, o.ID(), dropped))
 }
 
 // dropStatus removes the status, which controllers write. It reports it only if it is not empty.
 func dropStatus(o *manifests.Object) []string {
-	status, ok := o.Object["status"]
+	status := o.Object["status"]
 	delete(o.Object, "status")
 	s, isMap := status.(map[string]any)
-	if !ok || status == nil || isMap && len(s) == 0 || isCRD(o) {
+	if status == nil || isMap && len(s) == 0 || isCRD(o) {
 		return nil
 	}
 	return []string{"status"}
@@ -51,11 +51,8 @@ func dropStatus(o *manifests.Object) []string {
 
 // dropServerFields removes metadata that an API server wrote.
 func dropServerFields(metadata map[string]any) (dropped []string) {
-	if created, ok := metadata["creationTimestamp"]; ok {
+	if metadata["creationTimestamp"] == nil { // generated manifests often have null
 		delete(metadata, "creationTimestamp")
-		if created != nil {
-			dropped = append(dropped, "metadata.creationTimestamp")
-		}
 	}
 	for _, name := range setByServer {
 		if _, ok := metadata[name]; ok {

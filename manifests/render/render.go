@@ -131,7 +131,7 @@ func Render(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 // result normalizes, sorts and digests the objects.
 func (r *renderer) result(all []manifests.Object) (*Result, error) {
 	for i := range all {
-		r.warnings.add(manifests.Warnings(normalize(&all[i], r.options.DefaultNamespace)...)...)
+		r.warnings.add(normalize(&all[i], r.options.DefaultNamespace)...)
 	}
 	all, err := r.deduplicate(all)
 	if err != nil {

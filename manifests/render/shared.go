@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
+	"fmt"
 
 	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
@@ -34,8 +35,8 @@ type converted struct {
 	placeholders, size int
 }
 
-// convert returns a resource as an object that the caller may change. unwritable is true if it cannot be JSON.
-func convert(res *resource.Resource) (c converted, unwritable bool, err error) {
+// convert returns a resource as an object that the caller may change. Its error continues a sentence about the resource.
+func convert(res *resource.Resource) (converted, error) {
 	sum := sha256.New()
 	buffered := bufio.NewWriterSize(sum, 1<<10)
 	plain := writeNode(buffered, res.YNode())
@@ -45,18 +46,18 @@ func convert(res *resource.Resource) (c converted, unwritable bool, err error) {
 	if !found {
 		text, err := res.MarshalJSON()
 		if err != nil {
-			return c, true, err
+			return c, fmt.Errorf("cannot be written as JSON: %s", kustomizeReason(err.Error()))
 		}
 		if err := utiljson.Unmarshal(text, &c.content); err != nil {
-			return c, false, err
+			return c, fmt.Errorf("cannot be read: %s", kustomizeReason(err.Error()))
 		}
 		if c.placeholders, c.size = bytes.Count(text, []byte(placeholderKey)), 2000+2*len(text); !plain {
-			return c, false, nil
+			return c, nil
 		}
 		knownResources.Add(key, c)
 	}
 	c.content = runtime.DeepCopyJSON(c.content)
-	return c, false, nil
+	return c, nil
 }
 
 // writeNode writes all that the encoding of a node depends on. It returns false for one with an alias, whose

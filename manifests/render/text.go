@@ -50,7 +50,7 @@ func Documents(unit, file string, text []byte, o DocumentOptions) (objects []man
 		return nil, nil, err
 	}
 	for i := range objects {
-		r.warnings.add(manifests.Warnings(normalize(&objects[i], "")...)...)
+		r.warnings.add(normalize(&objects[i], "")...)
 	}
 	return objects, r.warnings.sorted(), nil
 }

@@ -85,7 +85,7 @@ func Files(ctx context.Context, t Target, files []string, o Options) (*Result, e
 		return nil, relocated(t.Files, err)
 	}
 	for i := range objects {
-		r.warnings.add(manifests.Warnings(normalize(&objects[i], o.DefaultNamespace)...)...)
+		r.warnings.add(normalize(&objects[i], o.DefaultNamespace)...)
 		objects[i].Origin.File = tree.OriginIn(t.Files, objects[i].Origin.File)
 	}
 	return &Result{Objects: objects, Warnings: r.warnings.sorted()}, nil
