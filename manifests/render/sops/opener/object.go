@@ -19,11 +19,7 @@ func (o *opener) object(text []byte) ([]byte, error) {
 	if err := utiljson.Unmarshal(text, &object); err != nil {
 		return nil, sops.Damaged("it cannot be read")
 	}
-	root, err := branchOf(object, 0)
-	if err != nil {
-		return nil, err
-	}
-	branches, metadata, err := stores.ExtractMetadata(upstream.TreeBranches{root}, stores.MetadataOpts{})
+	branches, metadata, err := stores.ExtractMetadata(upstream.TreeBranches{branchOf(object)}, stores.MetadataOpts{})
 	if err != nil {
 		return nil, sops.Damaged("its sops field cannot be read")
 	}
@@ -34,41 +30,32 @@ func (o *opener) object(text []byte) ([]byte, error) {
 	return json.Marshal(valueOf(tree.Branches[0]))
 }
 
-func branchOf(m map[string]any, depth int) (upstream.TreeBranch, error) {
-	branch := make(upstream.TreeBranch, 0, len(m))
+// branchOf needs no limits: the decoder of JSON has one for the depth, and open checks the cost before it decrypts.
+func branchOf(m map[string]any) upstream.TreeBranch {
+	branch := upstream.TreeBranch{}
 	for key, child := range sortedmap.All(m) {
-		v, err := treeOf(child, depth+1)
-		if err != nil {
-			return nil, err
-		}
-		branch = append(branch, upstream.TreeItem{Key: key, Value: v})
+		branch = append(branch, upstream.TreeItem{Key: key, Value: treeOf(child)})
 	}
-	return branch, nil
+	return branch
 }
 
-func treeOf(v any, depth int) (any, error) {
-	if depth > maxDepth {
-		return nil, sops.TooLarge("nested deeper than %d levels", maxDepth)
-	}
+func treeOf(v any) any {
 	switch v := v.(type) {
 	case map[string]any:
-		return branchOf(v, depth)
+		return branchOf(v)
 	case []any:
 		list := make([]any, len(v))
 		for i := range v {
-			var err error
-			if list[i], err = treeOf(v[i], depth+1); err != nil {
-				return nil, err
-			}
+			list[i] = treeOf(v[i])
 		}
-		return list, nil
+		return list
 	case int64:
-		return int(v), nil
+		return int(v)
 	}
-	return v, nil
+	return v
 }
 
-// valueOf converts a decrypted value to the types in an object.
+// valueOf converts a decrypted value to what JSON can encode.
 func valueOf(v any) any {
 	switch v := v.(type) {
 	case upstream.TreeBranch:
@@ -87,8 +74,6 @@ func valueOf(v any) any {
 			}
 		}
 		return list
-	case int:
-		return int64(v)
 	case []byte:
 		return string(v)
 	case time.Time:
