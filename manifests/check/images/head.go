@@ -39,6 +39,9 @@ func askManifest(ctx context.Context, client remote.Client, q question) answer {
 	if q.plainHTTP {
 		at.Scheme = "http"
 	}
+	if q.mirror { // like containerd, name the original registry: a mirror for several registries needs it
+		at.RawQuery = url.Values{"ns": {q.registry}}.Encode()
+	}
 	ctx = auth.AppendRepositoryScope(ctx, q.reference(), auth.ActionPull)
 	request, err := http.NewRequestWithContext(ctx, q.method(), at.String(), nil)
 	if err != nil {

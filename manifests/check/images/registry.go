@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -67,9 +66,6 @@ func (r *Registries) newAsker(at server) *asker {
 // ask answers a question within the timeout. If the server answered no other question in that time
 // either, or limits the requests, it gets no more of them.
 func (a *asker) ask(ctx context.Context, q question) answer {
-	if r := a.silence.Load(); r != nil {
-		return answer{Result: *r}
-	}
 	ctx, cancel := context.WithTimeout(ctx, a.timeout)
 	defer cancel()
 	before := a.answers.Load()
@@ -102,28 +98,11 @@ func (a *asker) withEachCredential(ctx context.Context, q question) (r answer) {
 func (a *asker) client(q question, credential auth.Credential) remote.Client {
 	tokens, _ := a.tokens.LoadOrStore(credential, auth.NewCache())
 	cache, _ := tokens.(auth.Cache)
-	client := &auth.Client{Client: a.http, Cache: cache, Credential: auth.StaticCredential(q.reference().Host(), credential)}
-	if q.mirror {
-		return naming{client, q.registry}
-	}
-	return client
+	return &auth.Client{Client: a.http, Cache: cache, Credential: auth.StaticCredential(q.reference().Host(), credential)}
 }
 
 func (q question) reference() registry.Reference {
 	return registry.Reference{Registry: q.host, Repository: q.repository}
-}
-
-// naming tells a mirror the original registry, as containerd does. A mirror for several registries
-// needs it.
-type naming struct {
-	remote.Client
-	registry string
-}
-
-// Do implements remote.Client.
-func (n naming) Do(request *http.Request) (*http.Response, error) {
-	request.URL.RawQuery = url.Values{"ns": {n.registry}}.Encode()
-	return n.Client.Do(request)
 }
 
 var errMalformed = errors.New("the manifest is malformed, too large, or in an old format")
@@ -132,9 +111,9 @@ var errMalformed = errors.New("the manifest is malformed, too large, or in an ol
 func onlyFor(all []Platform) string {
 	var names []string
 	for _, p := range all {
-		// Attestations have the platform unknown/unknown. The form keeps other text of a registry out.
-		if name := p.String(); p.OS != "unknown" && platformForm.MatchString(name) {
-			names = append(names, name)
+		// Attestations have the platform unknown/unknown. variantsIn keeps other text of a registry out.
+		if p.OS != "unknown" {
+			names = append(names, p.String())
 		}
 	}
 	return "the image exists only for " + text.Shorten(cmp.Or(strings.Join(text.Distinct(names), ", "), "other platforms"), 200)
