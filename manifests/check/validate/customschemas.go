@@ -3,7 +3,6 @@ package validate
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
 	"maps"
 
 	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
@@ -57,10 +56,7 @@ func (d *definitions) of(gvk schema.GroupVersionKind) managedfields.TypeConverte
 	key := schemaKey{gvk, packed.DigestOf(&unstructured.Unstructured{Object: content})}
 	p, found := parsedSchemas.Get(key)
 	if !found {
-		var err error
-		if p.converter, p.size, err = converter(gvk, content); err != nil {
-			p.converter = nil // the API server reports the invalid definition
-		}
+		p = parseSchema(gvk, content)
 		parsedSchemas.Add(key, p)
 	}
 	d.read[gvk] = p.converter
@@ -73,6 +69,7 @@ type schemaKey struct {
 }
 
 type parsedSchema struct {
+	// converter is nil if the schema is invalid. The API server reports that for the definition.
 	converter managedfields.TypeConverter
 	// size is that of the schema as JSON, which is about its memory when it is parsed.
 	size int
@@ -98,22 +95,19 @@ func (d *definitions) check(o manifests.Object) string {
 	return cmp.Or(check(parse, own, true), check(common, map[string]any{"metadata": o.Object["metadata"]}, true))
 }
 
-// converter returns the schema of one version in the form that server-side apply uses.
-func converter(gvk schema.GroupVersionKind, content map[string]any) (_ managedfields.TypeConverter, size int, _ error) {
-	raw, err := json.Marshal(content)
-	if err != nil {
-		return nil, 0, fmt.Errorf("encode the schema of %s: %w", gvk, err)
-	}
+// parseSchema returns the schema of one version in the form that server-side apply uses.
+func parseSchema(gvk schema.GroupVersionKind, content map[string]any) parsedSchema {
 	written, internal := apiextensionsv1.JSONSchemaProps{}, apiextensions.JSONSchemaProps{}
-	if err := json.Unmarshal(raw, &written); err != nil {
-		return nil, 0, fmt.Errorf("decode the schema of %s: %w", gvk, err)
+	raw, err := json.Marshal(content)
+	if err != nil || json.Unmarshal(raw, &written) != nil {
+		return parsedSchema{}
 	}
-	if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&written, &internal, nil); err != nil {
-		return nil, 0, fmt.Errorf("convert the schema of %s: %w", gvk, err)
+	if apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&written, &internal, nil) != nil {
+		return parsedSchema{}
 	}
 	s, err := structural.NewStructural(&internal)
 	if err != nil {
-		return nil, 0, fmt.Errorf("read the schema of %s: %w", gvk, err)
+		return parsedSchema{}
 	}
 	model := s.ToKubeOpenAPI()
 	if model.Properties == nil {
@@ -124,5 +118,8 @@ func converter(gvk schema.GroupVersionKind, content map[string]any) (_ managedfi
 	}
 	model.AddExtension("x-kubernetes-group-version-kind", []any{map[string]any{"group": gvk.Group, "version": gvk.Version, "kind": gvk.Kind}})
 	c, err := managedfields.NewTypeConverter(map[string]*spec.Schema{"object": model}, false)
-	return c, len(raw), err
+	if err != nil {
+		return parsedSchema{}
+	}
+	return parsedSchema{converter: c, size: len(raw)}
 }

@@ -95,8 +95,7 @@ func temporary(err error) bool {
 		return false
 	}
 	if !errors.As(err, &status) {
-		var invalid *cluster.InvalidNameError
-		return !errors.As(err, &invalid)
+		return !errors.As(err, new(*cluster.InvalidNameError))
 	}
 	switch status.Status().Code {
 	case http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusGatewayTimeout, http.StatusBadGateway:
