@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
 	"errors"
@@ -93,10 +92,8 @@ func Post(ctx context.Context, m Message) (answer string, err error) {
 // not follow redirects.
 func hookClient(m Message, last *error) (*retryablehttp.Client, error) {
 	c := NewClient(Options{})
-	transport, ok := c.HTTPClient.Transport.(idleTransport)
-	if !ok {
-		return nil, errors.New("unexpected transport in the HTTP client")
-	}
+	transport := newTransport(Options{})
+	c.HTTPClient.Transport = idleTransport{transport}
 	transport.ResponseHeaderTimeout = 0 // a receiver may need time, for example to power a machine off; the message has its own timeout
 	c.RetryMax = tries
 	c.HTTPClient.CheckRedirect = NoRedirect
@@ -116,11 +113,11 @@ func hookClient(m Message, last *error) (*retryablehttp.Client, error) {
 	if len(m.Credentials.CA) == 0 {
 		return c, nil
 	}
-	pool := x509.NewCertPool()
-	if !pool.AppendCertsFromPEM(m.Credentials.CA) {
+	trusted := x509.NewCertPool()
+	if !trusted.AppendCertsFromPEM(m.Credentials.CA) {
 		return nil, Refusal("ca.crt in its Secret contains no PEM certificate")
 	}
-	transport.TLSClientConfig = &tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS12}
+	transport.TLSClientConfig.RootCAs = trusted
 	return c, nil
 }
 

@@ -11,17 +11,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
-// boundedClient returns a client that limits the size of responses. minio-go adds its retries.
-func boundedClient(config *tls.Config) *http.Client {
-	c := httpclient.NewPlainClient(httpclient.Options{TLS: config})
-	c.Transport = bounded{next: c.Transport, closeIdle: (&http.Client{Transport: c.Transport}).CloseIdleConnections}
-	return c
-}
-
-type bounded struct {
-	next      http.RoundTripper
-	closeIdle func()
-}
+// bounded limits the size of responses.
+type bounded struct{ next http.RoundTripper }
 
 func (b bounded) RoundTrip(request *http.Request) (*http.Response, error) {
 	response, err := b.next.RoundTrip(request)
@@ -30,9 +21,6 @@ func (b bounded) RoundTrip(request *http.Request) (*http.Response, error) {
 	}
 	return response, err
 }
-
-// CloseIdleConnections is called by http.Client.
-func (b bounded) CloseIdleConnections() { b.closeIdle() }
 
 var errorCode = regexp.MustCompile(`^[A-Za-z_.]{1,40}$`)
 

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/minio/minio-go/v7"
+
+	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
 // bucketAttempts limits how often a request is sent.
@@ -42,11 +44,11 @@ func (b bucket) with(ctx context.Context, name string, f func(minio.Core) error)
 	if err != nil {
 		return failed(b.address(name), err)
 	}
-	client := boundedClient(settings.trusted)
+	client := httpclient.NewPlainClient(httpclient.Options{TLS: settings.trusted}) // minio-go adds its retries
 	defer client.CloseIdleConnections()
 	c, err := minio.NewCore(settings.endpoint.Host, &minio.Options{
 		Creds: settings.credentials, Secure: settings.endpoint.Scheme == "https", Region: settings.region, BucketLookup: settings.lookup,
-		Transport: client.Transport, MaxRetries: bucketAttempts,
+		Transport: bounded{client.Transport}, MaxRetries: bucketAttempts,
 	})
 	if err != nil {
 		return failed(b.address(name), errEndpoint)
