@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"path/filepath"
 	"strings"
 
 	"sigs.k8s.io/kustomize/kyaml/filesys"
@@ -16,9 +17,6 @@ import (
 
 // jail gives kustomize read-only access to the repository and to nothing else.
 type jail struct {
-	// FileSystem is nil, because a build calls only CleanedAbs and ReadFile. Any other call would panic, and so fail the build.
-	filesys.FileSystem
-
 	ctx context.Context
 	r   *renderer
 	// overlay replaces files of the repository. The keys are paths in it.
@@ -30,7 +28,12 @@ type jail struct {
 	needsSchemas bool
 }
 
-var errOutside = errors.New("is outside the repository")
+var (
+	errOutside  = errors.New("is outside the repository")
+	errReadOnly = errors.New("the repository is read-only")
+	// errNotForBuilds is the error of the methods that only other commands of kustomize call.
+	errNotForBuilds = errors.New("a build can only read files by name")
+)
 
 // name converts a path of kustomize to a path in the repository.
 func (j *jail) name(p string) (string, error) {
@@ -147,3 +150,53 @@ func (r *renderer) substituted(name string, content []byte) ([]byte, error) {
 	}
 	return substitute(name, 1, content, r.options, maxFileBytes)
 }
+
+// Exists implements filesys.FileSystem.
+func (j *jail) Exists(p string) bool {
+	name, err := j.name(p)
+	if err != nil {
+		return false
+	}
+	if _, ok := j.overlay[name]; ok {
+		return true
+	}
+	_, err = fs.Stat(j.r.files, name)
+	return err == nil
+}
+
+// IsDir implements filesys.FileSystem.
+func (j *jail) IsDir(p string) bool {
+	name, err := j.name(p)
+	if err != nil {
+		return false
+	}
+	info, err := fs.Stat(j.r.files, name)
+	return err == nil && info.IsDir()
+}
+
+// Open implements filesys.FileSystem.
+func (*jail) Open(string) (filesys.File, error) { return nil, errNotForBuilds }
+
+// ReadDir implements filesys.FileSystem.
+func (*jail) ReadDir(string) ([]string, error) { return nil, errNotForBuilds }
+
+// Glob implements filesys.FileSystem.
+func (*jail) Glob(string) ([]string, error) { return nil, errNotForBuilds }
+
+// Walk implements filesys.FileSystem.
+func (*jail) Walk(string, filepath.WalkFunc) error { return errNotForBuilds }
+
+// Create implements filesys.FileSystem.
+func (*jail) Create(string) (filesys.File, error) { return nil, errReadOnly }
+
+// Mkdir implements filesys.FileSystem.
+func (*jail) Mkdir(string) error { return errReadOnly }
+
+// MkdirAll implements filesys.FileSystem.
+func (*jail) MkdirAll(string) error { return errReadOnly }
+
+// RemoveAll implements filesys.FileSystem.
+func (*jail) RemoveAll(string) error { return errReadOnly }
+
+// WriteFile implements filesys.FileSystem.
+func (*jail) WriteFile(string, []byte) error { return errReadOnly }
