@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"path"
+	"strings"
 
 	upstream "github.com/getsops/sops/v3"
 	"github.com/getsops/sops/v3/config"
@@ -104,7 +105,7 @@ func shallowNode(n *yaml.Node, depth int, values *int) error {
 }
 
 func shallowJSON(content []byte) error {
-	d := json.NewDecoder(bytes.NewReader(content))
+	d := json.NewDecoder(strings.NewReader(string(content)))
 	for depth := 0; ; {
 		token, err := d.Token()
 		if errors.Is(err, io.EOF) {

@@ -19,7 +19,11 @@ func (o *opener) object(text []byte) ([]byte, error) {
 	if err := utiljson.Unmarshal(text, &object); err != nil {
 		return nil, sops.Damaged("it cannot be read")
 	}
-	branches, metadata, err := stores.ExtractMetadata(upstream.TreeBranches{branchOf(object)}, stores.MetadataOpts{})
+	root, err := branchOf(object, 0)
+	if err != nil {
+		return nil, err
+	}
+	branches, metadata, err := stores.ExtractMetadata(upstream.TreeBranches{root}, stores.MetadataOpts{})
 	if err != nil {
 		return nil, sops.Damaged("its sops field cannot be read")
 	}
@@ -30,32 +34,41 @@ func (o *opener) object(text []byte) ([]byte, error) {
 	return json.Marshal(valueOf(tree.Branches[0]))
 }
 
-// branchOf needs no limits: the decoder of JSON has one for the depth, and open checks the cost before it decrypts.
-func branchOf(m map[string]any) upstream.TreeBranch {
-	branch := upstream.TreeBranch{}
+func branchOf(m map[string]any, depth int) (upstream.TreeBranch, error) {
+	branch := make(upstream.TreeBranch, 0, len(m))
 	for key, child := range sortedmap.All(m) {
-		branch = append(branch, upstream.TreeItem{Key: key, Value: treeOf(child)})
+		v, err := treeOf(child, depth+1)
+		if err != nil {
+			return nil, err
+		}
+		branch = append(branch, upstream.TreeItem{Key: key, Value: v})
 	}
-	return branch
+	return branch, nil
 }
 
-func treeOf(v any) any {
+func treeOf(v any, depth int) (any, error) {
+	if depth > maxDepth {
+		return nil, sops.TooLarge("nested deeper than %d levels", maxDepth)
+	}
 	switch v := v.(type) {
 	case map[string]any:
-		return branchOf(v)
+		return branchOf(v, depth)
 	case []any:
 		list := make([]any, len(v))
 		for i := range v {
-			list[i] = treeOf(v[i])
+			var err error
+			if list[i], err = treeOf(v[i], depth+1); err != nil {
+				return nil, err
+			}
 		}
-		return list
+		return list, nil
 	case int64:
-		return int(v)
+		return int(v), nil
 	}
-	return v
+	return v, nil
 }
 
-// valueOf converts a decrypted value to what JSON can encode.
+// valueOf converts a decrypted value to the types in an object.
 func valueOf(v any) any {
 	switch v := v.(type) {
 	case upstream.TreeBranch:
@@ -74,6 +87,8 @@ func valueOf(v any) any {
 			}
 		}
 		return list
+	case int:
+		return int64(v)
 	case []byte:
 		return string(v)
 	case time.Time:
