@@ -3,13 +3,8 @@ package releases
 
 import "github.com/Masterminds/semver/v3"
 
-// Change is a behavior that a tool has from one release on.
-type Change struct {
-	// Since is the first release with the behavior, such as 2.9.0.
-	Since string
-	// What describes the behavior, and Source where it was read.
-	What, Source string
-}
+// Change is a behavior that a tool has from one release on. Its value is that release, such as 2.9.0.
+type Change string
 
 // Version is a release of one tool. Empty and unknown versions count as the newest.
 type Version string
@@ -17,5 +12,5 @@ type Version string
 // Has reports whether the release has a behavior. A prerelease counts as its release.
 func (v Version) Has(c Change) bool {
 	got, err := semver.NewVersion(string(v))
-	return err != nil || !semver.New(got.Major(), got.Minor(), got.Patch(), "", "").LessThan(semver.MustParse(c.Since))
+	return err != nil || !semver.New(got.Major(), got.Minor(), got.Patch(), "", "").LessThan(semver.MustParse(string(c)))
 }
