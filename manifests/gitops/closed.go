@@ -20,9 +20,6 @@ type Closed struct {
 	stripped *atomic.Bool
 }
 
-// Decrypter implements flux.Decryption.
-func (c Closed) Decrypter(string, map[string][]byte) (render.Decrypter, error) { return c, nil }
-
 // Object changes nothing. It omits an object if its kind is encrypted.
 func (Closed) Object(u *unstructured.Unstructured) (bool, error) {
 	if strings.HasPrefix(u.GetKind(), render.Ciphertext) || strings.HasPrefix(u.GetAPIVersion(), render.Ciphertext) {

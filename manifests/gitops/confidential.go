@@ -9,6 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/render/sops"
 )
 
 // noting is a Decrypter that records the decrypted values, so that they can be redacted.
@@ -48,19 +49,15 @@ func (n noting) note(texts, before []string) {
 	}
 }
 
-// notingFlux does the same for the keys that a Kustomization names.
-type notingFlux struct {
-	flux.Decryption
-	opened *redact.Texts
-}
-
-// Decrypter implements flux.Decryption.
-func (n notingFlux) Decrypter(provider string, keys map[string][]byte) (render.Decrypter, error) {
-	inner, err := n.Decryption.Decrypter(provider, keys)
-	if err != nil {
-		return nil, err
+// decryptionOf returns the decryption for the keys that a Kustomization names. It records the values, too.
+func decryptionOf(o Options, opened *redact.Texts) flux.Decryption {
+	return func(data map[string][]byte) (render.Decrypter, error) {
+		if o.Mode.keyless() {
+			return o.Decrypt, nil
+		}
+		keys, err := sops.ReadKeys(data)
+		return noting{keys, opened}, err
 	}
-	return noting{inner, n.opened}, nil
 }
 
 // noteSecrets adds the values of Secrets, because definitions may copy them into other objects.

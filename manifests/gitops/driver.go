@@ -67,7 +67,7 @@ func newDriver(snap *git.Snapshot, o Options, charts *Charts) *driver {
 	}
 	d.tools = toolset{fluxTool{Expander: &flux.Expander{
 		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(), Unknown: d.unknown, Assume: o.Assume,
-		Charts: o.charts, Sources: o.sources, Decryption: o.Decryption, KubeVersion: o.KubeVersion,
+		Charts: o.charts, Sources: o.sources, Decryption: o.decryption, KubeVersion: o.KubeVersion,
 	}, read: map[manifests.ID]*reads{}}, d.argo, operatorTool{render: inner, read: map[manifests.ID]*reads{}, closed: o.Mode == Lint}}
 	return d
 }

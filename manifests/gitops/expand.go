@@ -24,7 +24,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/render/sops"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
@@ -50,8 +49,6 @@ type Options struct {
 	// CacheOutput also stores the output of charts in their cache, unless a bootstrap Secret has values. It is for callers
 	// that apply nothing: in a run, a value can also be a password that another chart has generated.
 	CacheOutput bool
-	// Decryption replaces the decryption with SOPS.
-	Decryption flux.Decryption
 	// ArgoCD contains settings of Argo CD that are not in the manifests.
 	ArgoCD ArgoOptions
 	// Optional objects may fail on their own. Refloat does not check whether an API server accepts
@@ -80,9 +77,10 @@ type Options struct {
 	Progress func(unit string)
 
 	// Expand sets these, unless a test has.
-	charts  flux.Charts
-	sources flux.Sources
-	bounds  bounds
+	charts     flux.Charts
+	sources    flux.Sources
+	decryption flux.Decryption
+	bounds     bounds
 }
 
 // Mode says how much of the manifests a caller needs. Only Strict is for callers that apply to a real cluster.
@@ -240,20 +238,20 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 		o.Mode = Partial
 	}
 	if o.Mode == Sandbox {
-		o.Decrypt, o.Decryption = placeholders{}, placeholders{}
+		o.Decrypt = placeholders{}
 	}
 	closed := Closed{stripped: &atomic.Bool{}}
 	if o.Mode == Lint {
-		o.Decrypt, o.Decryption = closed, closed
+		o.Decrypt = closed
 	}
 	if o.Decrypt == nil {
 		o.Decrypt = withKeysOf(o.BootstrapSecrets)
 	}
-	if o.Decryption == nil {
-		o.Decryption = withSOPS{}
-	}
 	opened := &redact.Texts{}
-	o.Decrypt, o.Decryption = noting{o.Decrypt, opened}, notingFlux{o.Decryption, opened}
+	o.Decrypt = noting{o.Decrypt, opened}
+	if o.decryption == nil {
+		o.decryption = decryptionOf(o, opened)
+	}
 	screen := newScreening(o, snap.FS, opened)
 	charts := newCharts(o, screen)
 	defer charts.background.Wait()
@@ -327,14 +325,6 @@ func (o *Options) connect(charts *Charts) {
 		}
 		return snap.FS, nil
 	}
-}
-
-// withSOPS implements the decryption of Flux.
-type withSOPS struct{}
-
-// Decrypter implements flux.Decryption.
-func (withSOPS) Decrypter(_ string, keys map[string][]byte) (render.Decrypter, error) {
-	return sops.ReadKeys(keys)
 }
 
 // pathUnits returns the units of the state paths, with the names that render uses.

@@ -309,8 +309,9 @@ func TestBootstrapSecretsAreFoundAndNotApplied(t *testing.T) {
 // opening is a decryption that removes the encryption marker.
 type opening struct{}
 
-func (opening) Decrypter(string, map[string][]byte) (render.Decrypter, error) { return opening{}, nil }
-func (opening) File(_ string, content []byte) ([]byte, bool, error)           { return content, false, nil }
+func anyKeys(map[string][]byte) (render.Decrypter, error) { return opening{}, nil }
+
+func (opening) File(_ string, content []byte) ([]byte, bool, error) { return content, false, nil }
 func (opening) Object(u *unstructured.Unstructured) (bool, error) {
 	delete(u.Object, "sops")
 	return true, nil
@@ -318,15 +319,15 @@ func (opening) Object(u *unstructured.Unstructured) (bool, error) {
 
 func TestAUnitDecryptsItsStatePath(t *testing.T) {
 	repo := files{"s/sealed.yaml": cm("sealed") + "sops: {mac: ENC}\n", "s/self.yaml": kustomization("self", "s", "decryption: {provider: sops}")}
-	r := expanded(t, repo, Options{Decryption: opening{}}, "s")
+	r := expanded(t, repo, Options{decryption: anyKeys}, "s")
 	if o := object(t, r, "ConfigMap x/sealed"); o.Object["sops"] != nil {
 		t.Errorf("still sealed: %v", o.Object)
 	}
 	refused(t, repo, Options{}, "s", "s/sealed.yaml:1: ")
 	delete(repo, "s/self.yaml")
-	refused(t, repo, Options{Decryption: opening{}}, "s", "s/sealed.yaml:1: is encrypted with SOPS, but its sops field cannot be read")
+	refused(t, repo, Options{decryption: anyKeys}, "s", "s/sealed.yaml:1: is encrypted with SOPS, but its sops field cannot be read")
 	repo["k/apps.yaml"] = kustomization("apps", "s")
-	refused(t, repo, Options{Decryption: opening{}}, "k", "k/apps.yaml:2: ", "spec.decryption is not set, but s/sealed.yaml is encrypted with SOPS")
+	refused(t, repo, Options{decryption: anyKeys}, "k", "k/apps.yaml:2: ", "spec.decryption is not set, but s/sealed.yaml is encrypted with SOPS")
 }
 
 func TestKnownKindsAreApplied(t *testing.T) {

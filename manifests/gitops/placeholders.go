@@ -14,9 +14,6 @@ import (
 // placeholders replaces encrypted values in mode Sandbox.
 type placeholders struct{}
 
-// Decrypter implements flux.Decryption.
-func (p placeholders) Decrypter(string, map[string][]byte) (render.Decrypter, error) { return p, nil }
-
 // Object implements render.Decrypter.
 func (placeholders) Object(u *unstructured.Unstructured) (bool, error) {
 	if strings.HasPrefix(u.GetKind(), render.Ciphertext) || strings.HasPrefix(u.GetName(), render.Ciphertext) {

@@ -119,9 +119,6 @@ func (e *Expander) decrypter(r *reader, d *decryption) (render.Decrypter, error)
 	if d.Provider != "" && d.Provider != "sops" {
 		return nil, r.faultf("spec.decryption.provider", "is %q; only sops is supported", d.Provider)
 	}
-	if e.Decryption == nil {
-		return switchable{locked("no decryption is set up")}, nil
-	}
 	var keys map[string][]byte
 	if d.SecretRef != nil && !e.Closed {
 		var err error
@@ -134,7 +131,7 @@ func (e *Expander) decrypter(r *reader, d *decryption) (render.Decrypter, error)
 				r.def.GetNamespace(), d.SecretRef.Name))}, nil
 		}
 	}
-	made, err := e.Decryption.Decrypter("sops", keys)
+	made, err := e.Decryption(keys)
 	if err != nil {
 		return nil, r.faultf("spec.decryption", "cannot be used: %w", err)
 	}

@@ -72,23 +72,18 @@ type Sources interface {
 	Layer(ctx context.Context, r source.OCIReference) (*source.OCIArtifact, error)
 }
 
-// Decryption creates decrypters.
-type Decryption interface {
-	// Decrypter returns a decrypter for a provider. keys are the data of the Secret with the keys;
-	// nil if no Secret is set.
-	Decrypter(provider string, keys map[string][]byte) (render.Decrypter, error)
-}
+// Decryption returns the decrypter for spec.decryption. keys are the data of its Secret; nil if it names none.
+type Decryption func(keys map[string][]byte) (render.Decrypter, error)
 
 // Expander renders definitions.
 type Expander struct {
 	Snapshot   *git.Snapshot
 	Repository source.Repository
 	Render     render.Options
-	// Charts, Sources and Decryption are optional. A definition that needs a missing one returns a
-	// manifests.SkippedError.
 	Charts     Charts
-	Sources    Sources
 	Decryption Decryption
+	// Sources is optional. Without it, a definition that needs it returns a manifests.SkippedError.
+	Sources Sources
 	// Closed is for callers that check what is written and have no keys. Encrypted objects stay
 	// encrypted, and a placeholder replaces their values in other units.
 	Closed bool

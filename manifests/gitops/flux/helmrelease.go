@@ -103,8 +103,6 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 		return nil, &manifests.SkippedError{OnPurpose: true, Err: r.faultf("spec.suspend", "is true")}
 	case spec.KubeConfig != nil:
 		return nil, &manifests.SkippedError{OnPurpose: true, Err: r.faultf("spec.kubeConfig", "names another cluster")}
-	case e.Charts == nil:
-		return nil, r.unsupportedf("", "Helm charts are not rendered here")
 	}
 	request := ChartRequest{
 		Unit: r.unit, ReleaseName: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),

@@ -186,11 +186,6 @@ func TestFaultsOfAHelmRelease(t *testing.T) {
 	fails(t, e, hr(chartTemplate)+strings.Replace(repository, "spec: {", "spec: {secretRef: {name: login}, ", 1), "Secret flux-system/login", "add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	fails(t, e, hr("chart: {spec: {chart: x, sourceRef: {kind: Bucket, name: b}}}"), "only Flux reads buckets")
 	fails(t, e, hr(chartTemplate, "values: [1]")+repository, "spec cannot be read")
-	e.Charts = nil
-	err := fails(t, e, hr(chartTemplate)+repository, "Helm charts are not rendered here")
-	if skipped := (*manifests.SkippedError)(nil); !errors.As(err, &skipped) || skipped.OnPurpose {
-		t.Errorf("error %#v", err)
-	}
 }
 
 // TestFaultsOfPostRenderers checks that errors name the location of the post-renderer and not the

@@ -185,7 +185,7 @@ func TestPostBuild(t *testing.T) {
 // keys is a decryption that requires an age key.
 type keys map[string][]byte
 
-func (keys) Decrypter(_ string, data map[string][]byte) (render.Decrypter, error) {
+func readKeys(data map[string][]byte) (render.Decrypter, error) {
 	if data != nil && data["age.agekey"] == nil {
 		return nil, errors.New("holds no key")
 	}
@@ -204,23 +204,21 @@ func TestDecryption(t *testing.T) {
 	secret := "---\napiVersion: v1\nkind: Secret\nmetadata: {name: keys, namespace: flux-system}\nstringData: {age.agekey: " + canary + "}\n"
 	definition := ks("path: app", "decryption: {provider: sops, secretRef: {name: keys}}")
 	e := expander(files{"app/s.yaml": sealed})
-	e.Decryption = keys{}
+	e.Decryption = readKeys
 	if x := expands(t, e, definition+secret); x.Objects[0].Object["sops"] != nil {
 		t.Errorf("not decrypted: %v", x.Objects[0].Object)
 	}
 	fails(t, e, definition, "app/s.yaml:1: is encrypted and cannot be decrypted: its keys are in Secret flux-system/keys, which is not in the repository: add it to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file")
 	fails(t, e, definition+strings.Replace(secret, "age.agekey", "other", 1), "spec.decryption cannot be used: holds no key")
 	fails(t, e, ks("path: app"), "is encrypted with SOPS")
-	e.Decryption = nil
-	fails(t, e, definition+secret, "no decryption is set up")
 
 	e = expander(files{"app/s.yaml": strings.Replace(sealed, "{name: s}", "{name: s, annotations: {kustomize.toolkit.fluxcd.io/decrypt: Disabled}}", 1)})
-	e.Decryption = keys{}
+	e.Decryption = readKeys
 	if x, err := expand(t, e, definition+secret); err == nil && x.Objects[0].Object["sops"] == nil {
 		t.Error("an object that says no was decrypted")
 	}
 	e = expander(files{"app/kustomization.yaml": "secretGenerator: [{name: g, files: [f]}]\n", "app/f": "x: ENC[AES256_GCM,data:abc]\n"})
-	fails(t, e, definition+secret, "app/f: is encrypted and cannot be decrypted")
+	fails(t, e, definition, "app/f: is encrypted and cannot be decrypted")
 	if x := expands(t, expander(app()), definition); len(x.Objects) != 1 {
 		t.Error("a definition with keys that nothing needs does not expand")
 	}
