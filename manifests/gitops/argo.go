@@ -208,7 +208,11 @@ func (t *argoTool) content(def manifests.Object) any {
 	return []any{metadata, def.Object["spec"], def.Object["operation"], t.after[def.ID()]}
 }
 
+// stale names a setting or a scope that has changed since a definition of Argo CD was expanded; "" if there is none.
 func (t *argoTool) stale(id manifests.ID, s *state) string {
+	if !t.defines(id.GroupKind()) {
+		return ""
+	}
 	t.state = s
 	b := t.used[id]
 	if b == nil || b.version != t.version {
@@ -258,8 +262,8 @@ func (t *argoTool) noneHere() []string {
 }
 
 // expand implements tool.
-func (t *argoTool) expand(ctx context.Context, def manifests.Object, s *state, _ bool) (*declaration, error) {
-	t.state = s
+func (t *argoTool) expand(ctx context.Context, def manifests.Object, s *reads, _ bool) (*declaration, error) {
+	t.state = s.state
 	id := def.ID()
 	t.current = newBasis(t.version)
 	t.used[id] = t.current

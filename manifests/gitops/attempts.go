@@ -21,6 +21,8 @@ type attempt struct {
 	origin  manifests.Origin
 	depth   int
 	turn    int
+	// read has its lookups.
+	read *reads
 	// conditions are those of its charts.
 	conditions []condition
 	// Exactly one of the following is set. Waiting attempts are retried.

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -22,11 +23,10 @@ import (
 func (d *driver) delegate(ctx context.Context) error {
 	made := generated.Of(d.state.all(), nil)
 	for id, a := range d.attempt {
-		t, byFlux := d.tools.tool(id.GroupKind()).(fluxTool)
-		if !byFlux {
+		if !flux.Defines(id.GroupKind()) {
 			continue
 		}
-		input, def := lateInput(a, t.read[id], made), d.state.objects[id].object
+		input, def := lateInput(a, made), d.state.objects[id].object
 		switch maker, ok := made.Maker(input); {
 		case !ok:
 		case a.made():
@@ -36,7 +36,7 @@ func (d *driver) delegate(ctx context.Context) error {
 		case slices.ContainsFunc(d.paths, func(u manifests.Unit) bool { return syncs(u.Name)(def) }):
 			// Refloat applies a state path itself, so it needs the variables of that.
 		default:
-			outline, err := t.Outline(ctx, def, d.state)
+			outline, err := d.flux.Outline(ctx, def, d.state)
 			if helm.Temporary(err) || ctx.Err() != nil {
 				return cmp.Or(context.Cause(ctx), withMirrors(err))
 			}
@@ -48,13 +48,13 @@ func (d *driver) delegate(ctx context.Context) error {
 
 // lateInput returns the Secret or ConfigMap that a definition lacks; zero if there is none. An optional
 // one counts only if a controller creates it.
-func lateInput(a *attempt, read *reads, made *generated.Index) manifests.ID {
+func lateInput(a *attempt, made *generated.Index) manifests.ID {
 	if a.waiting != nil {
 		return a.waiting.Needs
 	}
-	if read != nil && (a.made() || errors.Is(a.fault, envsubst.ErrUnset)) {
-		for _, id := range slices.SortedFunc(maps.Keys(read.objects), manifests.ID.Compare) {
-			if _, ok := made.Maker(id); ok && read.objects[id].object == nil {
+	if a.made() || errors.Is(a.fault, envsubst.ErrUnset) {
+		for _, id := range slices.SortedFunc(maps.Keys(a.read.objects), manifests.ID.Compare) {
+			if _, ok := made.Maker(id); ok && a.read.objects[id].object == nil {
 				return id
 			}
 		}

@@ -31,10 +31,12 @@ type driver struct {
 	*problems
 	options Options
 	tools   toolset
-	argo    *argoTool // one of the tools
-	state   *state
-	paths   []manifests.Unit
-	given   []manifests.Object // bootstrap Secrets and the content of the state paths
+	// flux and argo are two of the tools.
+	flux  fluxTool
+	argo  *argoTool
+	state *state
+	paths []manifests.Unit
+	given []manifests.Object // bootstrap Secrets and the content of the state paths
 	// unreadable has the errors of state paths that only their Kustomization may be able to render.
 	unreadable map[string]error
 
@@ -52,8 +54,6 @@ type driver struct {
 	opened *redact.Texts
 	// stripped is true once encrypted values were left out of a file.
 	stripped *atomic.Bool
-	// unknown is flux.Expander.Unknown.
-	unknown map[manifests.ID]bool
 }
 
 func newDriver(snap *git.Snapshot, o Options, charts *Charts) *driver {
@@ -63,12 +63,14 @@ func newDriver(snap *git.Snapshot, o Options, charts *Charts) *driver {
 	d := &driver{
 		problems: &problems{lint: o.Mode == Lint}, options: o, state: newState(),
 		turns: make([]manifests.ID, 1), attempt: attempts{}, times: map[manifests.ID]int{}, stages: map[manifests.ID]stage{}, charts: charts,
-		argo: newArgoTool(snap, o, inner, charts), unknown: map[manifests.ID]bool{},
+		argo: newArgoTool(snap, o, inner, charts),
 	}
-	d.tools = toolset{fluxTool{Expander: &flux.Expander{
-		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(), Unknown: d.unknown, Assume: o.Assume,
-		Charts: o.charts, Sources: o.sources, Decryption: o.decryption, KubeVersion: o.KubeVersion,
-	}, read: map[manifests.ID]*reads{}}, d.argo, operatorTool{render: inner, read: map[manifests.ID]*reads{}, closed: o.Mode == Lint}}
+	d.flux.Expander = &flux.Expander{
+		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(), Assume: o.Assume,
+		Unknown: map[manifests.ID]bool{},
+		Charts:  o.charts, Sources: o.sources, Decryption: o.decryption, KubeVersion: o.KubeVersion,
+	}
+	d.tools = toolset{d.flux, d.argo, operatorTool{render: inner, closed: o.Mode == Lint}}
 	return d
 }
 
@@ -123,33 +125,32 @@ func (d *driver) giveUpOnVariables() bool {
 	if !d.lint && !d.options.Assume {
 		return false
 	}
-	before := len(d.unknown)
+	before := len(d.flux.Unknown)
 	made := sync.OnceValue(func() *generated.Index { return generated.Of(d.state.all(), nil) })
 	for id, a := range d.attempt {
-		t, byFlux := d.tools.tool(id.GroupKind()).(fluxTool)
-		if !byFlux || a.waiting == nil {
+		if !flux.Defines(id.GroupKind()) || a.waiting == nil {
 			continue
 		}
-		if source, found := t.UnlistedSource(d.state.objects[id].object, d.state); found && d.options.Assume {
-			d.unknown[source] = true
+		if source, found := d.flux.UnlistedSource(d.state.objects[id].object, d.state); found && d.options.Assume {
+			d.flux.Unknown[source] = true
 		}
 		if a.waiting.Needs.Name == "" {
 			continue
 		}
 		_, later := made().Maker(a.waiting.Needs)
 		if d.options.Assume || !later && id.GroupKind() == index.FluxKustomization {
-			d.unknown[a.waiting.Needs] = true
+			d.flux.Unknown[a.waiting.Needs] = true
 		}
 	}
-	return len(d.unknown) > before
+	return len(d.flux.Unknown) > before
 }
 
 // mayBeDueToVariable reports whether a placeholder can be the reason why a definition fails.
 func (d *driver) mayBeDueToVariable(def manifests.Object, err error) bool {
-	if len(d.unknown) == 0 && !d.options.Assume {
+	if len(d.flux.Unknown) == 0 && !d.options.Assume {
 		return false
 	}
-	if len(d.unknown) > 0 && helm.Temporary(err) { // the address of its source can have a placeholder, too
+	if len(d.flux.Unknown) > 0 && helm.Temporary(err) { // the address of its source can have a placeholder, too
 		return true
 	}
 	if missing, ok := errors.AsType[*render.MissingPathError](err); ok {
@@ -224,11 +225,11 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 	before := d.attempt[id]
 	changed := ""
 	if before != nil && before.waiting == nil && bytes.Equal(before.content, content) {
-		if changed = cmp.Or(t.stale(id, d.state), d.outdated(id, before)); changed == "" {
+		if changed = cmp.Or(before.read.changed(d.state), d.argo.stale(id, d.state), d.outdated(id, before)); changed == "" {
 			return false, nil
 		}
 	}
-	a := &attempt{content: content, origin: def.object.Origin, depth: 1 + d.depth(def.turn)}
+	a := &attempt{content: content, origin: def.object.Origin, depth: 1 + d.depth(def.turn), read: newReads(d.state)}
 	if err := d.bounded(id, a, changed); err != nil {
 		return false, err
 	}
@@ -236,7 +237,8 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 		d.options.Progress(d.private().Scrub(unitName(id)))
 	}
 	d.charts.takeConditions() // those of the state paths, which are not rendered again
-	a.declared, err = t.expand(ctx, def.object, d.state, waitForOptional && !before.made())
+	a.declared, err = t.expand(ctx, def.object, a.read, waitForOptional && !before.made())
+	a.read.state = nil // the state is replaced; the record of what was read is kept
 	a.conditions = d.charts.takeConditions()
 	switch err = d.lenient(err); {
 	case err == nil:
@@ -303,7 +305,7 @@ func withMirrors(err error) error {
 	return err
 }
 
-// outdated is like tool.stale for the kinds that charts have asked for. It waits until nothing else is left to expand,
+// outdated is like reads.changed for the kinds that charts have asked for. It waits until nothing else is left to expand,
 // so that a chart is rendered again only once.
 func (d *driver) outdated(id manifests.ID, a *attempt) string {
 	if !d.settled || len(a.conditions) == 0 {
@@ -358,7 +360,7 @@ func (d *driver) take(id manifests.ID, a *attempt) error {
 	for _, o := range x.Objects {
 		d.state.add(o, a.turn)
 	}
-	d.handOver(id, x)
+	d.handOver(id, a)
 	return nil
 }
 

@@ -151,7 +151,8 @@ func mentionsFlux(files fs.FS, name string) bool {
 
 // handOver leaves a state path to the Kustomization that builds it. Objects that the Kustomization
 // does not render are dropped, unless it needs them itself.
-func (d *driver) handOver(def manifests.ID, x *declaration) {
+func (d *driver) handOver(def manifests.ID, a *attempt) {
+	x := a.declared
 	if !slices.ContainsFunc(d.paths, func(u manifests.Unit) bool { return u.Name == x.Path }) {
 		return
 	}
@@ -161,7 +162,7 @@ func (d *driver) handOver(def manifests.ID, x *declaration) {
 	before := len(d.given)
 	d.given = slices.DeleteFunc(d.given, func(o manifests.Object) bool {
 		id := o.ID()
-		return o.Origin.Unit == x.Path && !kept[id] && x.read.objects[id].object == nil && id.GroupKind() != index.FluxInstance
+		return o.Origin.Unit == x.Path && !kept[id] && a.read.objects[id].object == nil && id.GroupKind() != index.FluxInstance
 	})
 	if len(d.given) < before {
 		d.restate()

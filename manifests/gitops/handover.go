@@ -32,15 +32,14 @@ type Handover struct {
 // handovers returns Result.Handovers.
 func (d *driver) handovers(objects []manifests.Object, charts *Charts) (all []Handover) {
 	for id, a := range d.attempt {
-		t, byFlux := d.tools.tool(id.GroupKind()).(fluxTool)
 		switch {
 		case id.Kind == argocd.KindApplication && a.made():
 			all = append(all, Handover{Unit: unitName(id), Definition: id, AtCommit: a.declared.atCommit, HasWindow: a.declared.hasWindow})
 		case id.Kind == argocd.KindApplication && a.skipped != nil && !a.skipped.OnPurpose: // only Argo CD can render it
 			all = append(all, Handover{Unit: unitName(id), Definition: id})
-		case byFlux && a.made():
+		case flux.Defines(id.GroupKind()) && a.made():
 			def := d.state.objects[id].object
-			h := t.handover(def, a.declared.Expansion)
+			h := d.flux.handover(def, a.declared.Expansion)
 			if h.Release != nil && !slices.ContainsFunc(objects, func(o manifests.Object) bool { return o.ID() == id }) {
 				h.Unapplied = &def
 			}

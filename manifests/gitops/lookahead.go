@@ -60,7 +60,7 @@ func (d *driver) advance(ctx context.Context, ids []manifests.ID, to stage) {
 		if d.stages[id] >= to || !d.hasNewChart(id) {
 			continue
 		}
-		_, err := d.tools.tool(id.GroupKind()).expand(ctx, d.state.objects[id].object, d.state, true)
+		_, err := d.tools.tool(id.GroupKind()).expand(ctx, d.state.objects[id].object, newReads(d.state), true)
 		if helm.Temporary(err) { // it ends the real expansion, which must not wait for later servers first
 			return
 		}

@@ -25,8 +25,6 @@ const operatorGroup = "fluxcd.controlplane.io"
 // ResourceSet, it fills in templates.
 type operatorTool struct {
 	render render.Options
-	// read maps each ResourceSet to the input providers that it read.
-	read map[manifests.ID]*reads
 	// closed is the same as flux.Expander.Closed.
 	closed bool
 }
@@ -40,7 +38,6 @@ func (operatorTool) begin(*state) {}
 func (operatorTool) content(def manifests.Object) any {
 	return []any{def.Object["spec"], def.GetAnnotations()[reconciles]}
 }
-func (t operatorTool) stale(id manifests.ID, s *state) string { return t.read[id].changed(s) }
 
 // instanceSpec contains the fields of a FluxInstance that create objects besides Flux itself.
 type instanceSpec struct {
@@ -60,13 +57,9 @@ type instanceSpec struct {
 
 // expand implements tool. For a FluxInstance it returns definitions for Flux. The operator creates
 // them, so Refloat never applies them.
-func (t operatorTool) expand(ctx context.Context, def manifests.Object, s *state, _ bool) (*declaration, error) {
+func (t operatorTool) expand(ctx context.Context, def manifests.Object, s *reads, _ bool) (*declaration, error) {
 	if def.GroupKind() == resourceSet {
-		seen := newReads(s)
-		d, err := t.resourceSet(ctx, def, seen)
-		seen.state = nil // the state is replaced; the record of what was read is kept
-		t.read[def.ID()] = seen
-		return d, err
+		return t.resourceSet(ctx, def, s)
 	}
 	where := fmt.Sprintf("%s: %s", def.Origin, unitName(def.ID()))
 	var spec instanceSpec

@@ -56,9 +56,6 @@ func (r *reads) OtherCRDs(unit string) []manifests.Object { return r.state.Other
 
 // changed names an object that has changed since it was read; "" if there is none.
 func (r *reads) changed(s *state) string {
-	if r == nil {
-		return ""
-	}
 	for _, id := range slices.SortedFunc(maps.Keys(r.objects), manifests.ID.Compare) {
 		was := r.objects[id]
 		o, ok := s.Get(id)

@@ -100,7 +100,7 @@ func (d *driver) place(objects []manifests.Object, namespaced func(schema.GroupK
 
 // valid returns an error for invalid rules, and for objects that an API server would refuse.
 func (d *driver) valid(objects []manifests.Object) error {
-	if len(d.unknown) > 0 || d.options.Assume { // a placeholder can stand for a number
+	if len(d.flux.Unknown) > 0 || d.options.Assume { // a placeholder can stand for a number
 		objects = slices.DeleteFunc(slices.Clone(objects), func(o manifests.Object) bool { return envsubst.HasPlaceholder(o.Object) })
 	}
 	faults := append(invalidRules(objects), validate.Schemas(manifests.Optional(objects, d.options.Optional), d.options.KubeVersion)...)

@@ -21,11 +21,8 @@ type tool interface {
 	begin(*state)
 	// content returns the parts of a definition that its expansion depends on.
 	content(manifests.Object) any
-	// stale names another input that changed since the definition was expanded; "" if there is
-	// none.
-	stale(manifests.ID, *state) string
 	// expand renders one definition. It returns the same errors as flux.Expander.
-	expand(ctx context.Context, def manifests.Object, s *state, waitForOptional bool) (*declaration, error)
+	expand(ctx context.Context, def manifests.Object, s *reads, waitForOptional bool) (*declaration, error)
 }
 
 // Every tool returns the errors of package flux for definitions that it does not expand.
@@ -54,8 +51,6 @@ type declaration struct {
 	apart bool
 	// leftOut says which parts of the definition were not expanded; nil if all were.
 	leftOut *skippedError
-	// read contains the lookups of a unit of Flux; nil for other tools.
-	read *reads
 }
 
 // size is the number of objects.
@@ -65,11 +60,7 @@ func (x *declaration) size() int { return len(x.Objects) + len(x.Implied) + len(
 func unitName(id manifests.ID) string { return flux.UnitName(id) }
 
 // fluxTool expands the definitions of Flux.
-type fluxTool struct {
-	*flux.Expander
-	// read contains the lookups of each definition.
-	read map[manifests.ID]*reads
-}
+type fluxTool struct{ *flux.Expander }
 
 func (fluxTool) name() string                     { return flux.Tool }
 func (fluxTool) owns(gk schema.GroupKind) bool    { return flux.Owns(gk) }
@@ -77,17 +68,12 @@ func (fluxTool) defines(gk schema.GroupKind) bool { return flux.Defines(gk) }
 
 func (t fluxTool) content(def manifests.Object) any { return []any{flux.Content(def), t.Behavior} }
 
-func (t fluxTool) stale(id manifests.ID, s *state) string { return t.read[id].changed(s) }
-
-func (t fluxTool) expand(ctx context.Context, def manifests.Object, s *state, waitForOptional bool) (*declaration, error) {
-	seen := newReads(s)
-	x, err := t.Expand(ctx, def, seen, waitForOptional)
-	seen.state = nil // the state is replaced; the record of what was read is kept
-	t.read[def.ID()] = seen
+func (t fluxTool) expand(ctx context.Context, def manifests.Object, s *reads, waitForOptional bool) (*declaration, error) {
+	x, err := t.Expand(ctx, def, s, waitForOptional)
 	if err != nil {
 		return nil, err
 	}
-	return &declaration{Expansion: *x, read: seen}, nil
+	return &declaration{Expansion: *x}, nil
 }
 
 // toolset contains the tools that Refloat follows.
