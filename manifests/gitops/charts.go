@@ -38,8 +38,8 @@ type Charts struct {
 	mu sync.Mutex
 	// conditions are those of the charts that were rendered since the last call of takeConditions.
 	conditions []condition
-	given      map[releaseKey]FrozenRelease
-	frozen     map[releaseKey]FrozenRelease
+	given      map[ReleaseKey]FrozenRelease
+	frozen     map[ReleaseKey]FrozenRelease
 	// ofPaths has the release of each state path that is a chart.
 	ofPaths map[string]Handover
 }
@@ -62,12 +62,12 @@ func (c *Charts) takeConditions() (all []condition) {
 
 // newCharts returns the renderer of charts for one expansion. screen may be nil.
 func newCharts(o Options, screen *screening) *Charts {
-	c := &Charts{options: o, given: map[releaseKey]FrozenRelease{}, frozen: map[releaseKey]FrozenRelease{}, ofPaths: map[string]Handover{}}
+	c := &Charts{options: o, given: map[ReleaseKey]FrozenRelease{}, frozen: map[ReleaseKey]FrozenRelease{}, ofPaths: map[string]Handover{}}
 	c.resolver = source.NewResolver(o.Sources, source.Policy{
 		Offline: o.Offline, Lenient: o.Mode.skips(), Assume: o.Assume, Inputs: o.Inputs, Allow: screen.check,
 	})
 	for _, f := range o.Frozen {
-		c.given[f.key()] = f
+		c.given[f.ReleaseKey] = f
 	}
 	hasSecrets := slices.ContainsFunc(o.BootstrapSecrets, func(s BootstrapSecret) bool { return len(s.Data) > 0 })
 	if o.CacheOutput && !hasSecrets {

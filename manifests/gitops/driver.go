@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 
@@ -406,6 +405,3 @@ func (d *driver) orphans() (rendered bool) {
 	}
 	return rendered
 }
-
-// chain formats a sequence of units for messages.
-func chain(names []string) string { return strings.Join(names, " -> ") }

@@ -21,19 +21,13 @@ import (
 
 // renderReadable is renderEntries, but a partial rendering continues without the remote bases that were not read, so
 // that they do not hide the problems of the rest.
-func (d *driver) renderReadable(
-	ctx context.Context,
-	snap *git.Snapshot,
-	paths []string,
-	o render.Options,
-	charts *Charts,
-) (*render.Result, error) {
-	all, failure := d.renderEntries(ctx, snap, paths, o, charts)
+func (d *driver) renderReadable(ctx context.Context, snap *git.Snapshot, paths []string, o render.Options) (*render.Result, error) {
+	all, failure := d.renderEntries(ctx, snap, paths, o)
 	if d.options.Mode == Strict || !errors.Is(failure, render.ErrRemote) {
 		return all, failure
 	}
 	o.SkipRemote, o.Ignored, d.unreadable = true, flux.Ignored(snap.FS), nil
-	all, err := renderPaths(ctx, snap, paths, o, charts)
+	all, err := renderPaths(ctx, snap, paths, o, d.charts)
 	if err != nil || len(all.Objects) == 0 {
 		return nil, failure
 	}
@@ -42,15 +36,9 @@ func (d *driver) renderReadable(
 
 // renderEntries renders the state paths. A path that Flux syncs need not be valid without its
 // variables and ignore rules. If it is not, the expansion starts with what leads to Flux.
-func (d *driver) renderEntries(
-	ctx context.Context,
-	snap *git.Snapshot,
-	paths []string,
-	o render.Options,
-	charts *Charts,
-) (*render.Result, error) {
+func (d *driver) renderEntries(ctx context.Context, snap *git.Snapshot, paths []string, o render.Options) (*render.Result, error) {
 	o.Ignored = flux.Ignored(snap.FS)
-	all, failure := renderPaths(ctx, snap, paths, o, charts)
+	all, failure := renderPaths(ctx, snap, paths, o, d.charts)
 	if _, invalid := errors.AsType[*manifests.Problem](failure); !invalid {
 		return all, failure
 	}
@@ -65,7 +53,7 @@ func (d *driver) renderEntries(
 		return builtByFlux(ctx, snap, paths, o, failure)
 	}
 	if rest := slices.DeleteFunc(slices.Clone(paths), func(p string) bool { return d.unreadable[cleaned(p)] != nil }); len(rest) > 0 {
-		if all, failure = renderPaths(ctx, snap, rest, o, charts); failure != nil {
+		if all, failure = renderPaths(ctx, snap, rest, o, d.charts); failure != nil {
 			return nil, failure
 		}
 	}

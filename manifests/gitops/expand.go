@@ -263,7 +263,7 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	d := newDriver(snap, o, charts)
 	d.opened, d.stripped = opened, closed.stripped
 	first.Inflate = d.inflate
-	rendered, err := d.renderReadable(ctx, snap, paths, first, charts)
+	rendered, err := d.renderReadable(ctx, snap, paths, first)
 	if err != nil {
 		return nil, err
 	}
@@ -295,7 +295,7 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	}
 	result.Frozen, result.Confidential, result.Stripped = charts.Frozen(), opened, closed.stripped.Load()
 	result.Screened, result.Inputs, result.Serial = screen.allowed(), o.Inputs, expansions.Add(1)
-	result.Handovers = d.handovers(result.Objects, charts)
+	result.Handovers = d.handovers(result.Objects)
 	result.hide(hidden)
 	d.argo.report(result)
 	noteSecrets(opened, result.Objects, d.given)

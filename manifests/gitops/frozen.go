@@ -15,24 +15,23 @@ import (
 // FrozenRelease is the result of a chart that renders differently each time, for example because it
 // generates passwords or certificates. It contains secrets.
 type FrozenRelease struct {
-	// Unit, Namespace, Release and Chart identify the release.
-	Unit      string `json:"unit"`
-	Namespace string `json:"namespace"`
-	Release   string `json:"release"`
-	Chart     string `json:"chart"`
+	ReleaseKey
 	// Result is the rendering to use.
 	Result json.RawMessage `json:"result"`
 }
 
-// releaseKey identifies a release in one expansion.
-type releaseKey struct{ unit, namespace, release, chart string }
-
-func (f FrozenRelease) key() releaseKey { return releaseKey{f.Unit, f.Namespace, f.Release, f.Chart} }
+// ReleaseKey identifies a release in one expansion.
+type ReleaseKey struct {
+	Unit      string `json:"unit"`
+	Namespace string `json:"namespace"`
+	Release   string `json:"release"`
+	Chart     string `json:"chart"`
+}
 
 // renderOnce renders a release, unless an earlier expansion of the same commit froze its result. If
 // a second rendering differs, it keeps the result for later expansions.
 func (c *Charts) renderOnce(ctx context.Context, req helm.Request) (*helm.Result, error) {
-	key := releaseKey{req.Unit, req.Namespace, req.ReleaseName, req.Chart.String()}
+	key := ReleaseKey{req.Unit, req.Namespace, req.ReleaseName, req.Chart.String()}
 	given, isFrozen := c.given[key]
 	if !req.OnlyAPIVersions {
 		req.APIVersions = helm.WithKnown(req.Chart, req.APIVersions, c.options.KnownKinds)
@@ -74,10 +73,10 @@ func (c *Charts) renderOnce(ctx context.Context, req helm.Request) (*helm.Result
 func (c *Charts) keep(f FrozenRelease) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.frozen[f.key()] = f
+	c.frozen[f.ReleaseKey] = f
 }
 
-func (c *Charts) drop(key releaseKey) {
+func (c *Charts) drop(key ReleaseKey) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.frozen, key)
@@ -96,12 +95,12 @@ type frozenObject struct {
 	Rules  *manifests.Rules           `json:"rules,omitempty"`
 }
 
-func freeze(key releaseKey, r *helm.Result) (FrozenRelease, error) {
+func freeze(key ReleaseKey, r *helm.Result) (FrozenRelease, error) {
 	raw, err := json.Marshal(frozenResult{Result: *r, Objects: frozenObjects(r.Objects), IdleHooks: frozenObjects(r.IdleHooks)})
 	if err != nil {
-		return FrozenRelease{}, fmt.Errorf("store release %s: %w", key.release, err)
+		return FrozenRelease{}, fmt.Errorf("store release %s: %w", key.Release, err)
 	}
-	return FrozenRelease{Unit: key.unit, Namespace: key.namespace, Release: key.release, Chart: key.chart, Result: raw}, nil
+	return FrozenRelease{ReleaseKey: key, Result: raw}, nil
 }
 
 func frozenObjects(objects []manifests.Object) (all []frozenObject) {

@@ -30,7 +30,7 @@ type Handover struct {
 }
 
 // handovers returns Result.Handovers.
-func (d *driver) handovers(objects []manifests.Object, charts *Charts) (all []Handover) {
+func (d *driver) handovers(objects []manifests.Object) (all []Handover) {
 	for id, a := range d.attempt {
 		switch {
 		case id.Kind == argocd.KindApplication && a.made():
@@ -46,7 +46,7 @@ func (d *driver) handovers(objects []manifests.Object, charts *Charts) (all []Ha
 			all = append(all, h)
 		}
 	}
-	for _, h := range charts.ofPaths {
+	for _, h := range d.charts.ofPaths {
 		// A chart that an Application renders again is not a release.
 		if slices.ContainsFunc(objects, func(o manifests.Object) bool { return o.Origin.Unit == h.Unit }) {
 			all = append(all, h)

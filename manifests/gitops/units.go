@@ -3,6 +3,7 @@ package gitops
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -216,7 +217,7 @@ func sorted(all []*planned, byName map[string]*planned) ([]*planned, error) {
 		case open:
 			names := append(path[slices.Index(path, p.Name):], p.Name)
 			return new(manifests.Problemf(manifests.DependencyCycle, p.Origin,
-				"units wait for each other in a cycle: %s; remove one dependency", chain(names)))
+				"units wait for each other in a cycle: %s; remove one dependency", strings.Join(names, " -> ")))
 		}
 		mark[p.Name] = open
 		path = append(path, p.Name)
