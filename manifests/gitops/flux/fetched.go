@@ -107,7 +107,7 @@ func (r *reader) notFetched(field string, id manifests.ID, spec gitSpec, err err
 	)
 	switch {
 	case errors.As(err, &skipped):
-		return &manifests.SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
+		return r.unsupportedf(field, "names %s, which %w", id, skipped.Err)
 	case errors.As(err, &unreachable): // a retry may succeed
 		return r.faultf(field, "names %s: %w", id, err)
 	case errors.As(err, &gone) && spec.Ref == (gitRef{}):
@@ -130,7 +130,7 @@ func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, i
 	got, err := e.Sources.Layer(ctx, ref)
 	if err != nil {
 		if skipped, ok := errors.AsType[*manifests.SkippedError](err); ok {
-			return nil, &manifests.SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
+			return nil, r.unsupportedf(field, "names %s, which %w", id, skipped.Err)
 		}
 		return nil, r.faultf(field, "names %s, which cannot be pulled: %w", id, err)
 	}

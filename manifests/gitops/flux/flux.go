@@ -7,6 +7,7 @@
 package flux
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -237,8 +238,5 @@ func (r *reader) explained(err error) error {
 
 // id returns the ID of an object. The default namespace is that of the definition.
 func (r *reader) id(gk schema.GroupKind, namespace, name string) manifests.ID {
-	if namespace == "" {
-		namespace = r.def.GetNamespace()
-	}
-	return manifests.NewID(gk, namespace, name)
+	return manifests.NewID(gk, cmp.Or(namespace, r.def.GetNamespace()), name)
 }

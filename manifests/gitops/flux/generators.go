@@ -107,7 +107,7 @@ func (e *Expander) externalArtifact(ctx context.Context, r *reader, field string
 func (e *Expander) sourceOf(ctx context.Context, r *reader, field string, g generator, alias string, above []string) (*sourceTree, error) {
 	for _, s := range g.spec.Sources {
 		if s.Alias == alias {
-			return e.sourceWithin(ctx, r, field, reference{Kind: s.Kind, Namespace: cmp.Or(s.Namespace, g.GetNamespace()), Name: s.Name}, above)
+			return e.source(ctx, r, field, reference{Kind: s.Kind, Namespace: cmp.Or(s.Namespace, g.GetNamespace()), Name: s.Name}, above...)
 		}
 	}
 	return nil, nil

@@ -150,7 +150,7 @@ func (r *reader) unrendered(from ChartSource, err error) error {
 	own := r.ownProblem(err) // from a post-renderer, not from the chart
 	switch {
 	case errors.As(err, &skipped):
-		return &manifests.SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf("spec.chart", "(%s) %w", from.From, skipped.Err)}
+		return r.unsupportedf("spec.chart", "(%s) %w", from.From, skipped.Err)
 	case own != nil:
 		return own
 	case r.assume && r.incomplete && !errors.As(err, new(*manifests.FetchError)):

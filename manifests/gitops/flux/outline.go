@@ -36,7 +36,7 @@ func outlineOf(release manifests.Object, chart *Chart) (ids []manifests.ID) {
 		name := nested.String(release.Object, "spec", "chart", "spec", "chart")
 		ref := nested.String(release.Object, "spec", "chartRef", "name")
 		chartName := path.Base(cmp.Or(name, ref, nested.String(InlineSource(release.Object), "url")))
-		ids = append(ids, (&reader{def: release}).id(sourceKind("HelmChart"), "", chartName))
+		ids = append(ids, manifests.NewID(sourceKind("HelmChart"), release.GetNamespace(), chartName))
 	}
 	return ids
 }

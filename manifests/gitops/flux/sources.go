@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -33,21 +34,14 @@ type sourceTree struct {
 	own    bool
 }
 
-// source returns the files of a source.
-func (e *Expander) source(ctx context.Context, r *reader, field string, ref reference) (*sourceTree, error) {
-	return e.sourceWithin(ctx, r, field, ref, nil)
-}
-
-// sourceWithin rejects a source that depends on itself. above lists the sources that need it.
-func (e *Expander) sourceWithin(ctx context.Context, r *reader, field string, ref reference, above []string) (*sourceTree, error) {
-	gk := sourceKind(ref.Kind)
-	id := r.id(gk, ref.Namespace, ref.Name)
-	for _, a := range above {
-		if a == id.String() {
-			return nil, r.faultf(field, "names a source that depends on itself: %s", strings.Join(append(above, a), " -> "))
-		}
+// source returns the files of a source. above lists the sources that need it, so that it cannot depend on itself.
+func (e *Expander) source(ctx context.Context, r *reader, field string, ref reference, above ...string) (*sourceTree, error) {
+	id := r.id(sourceKind(ref.Kind), ref.Namespace, ref.Name)
+	circular := slices.Contains(above, id.String())
+	above = append(slices.Clip(above), id.String())
+	if circular {
+		return nil, r.faultf(field, "names a source that depends on itself: %s", strings.Join(above, " -> "))
 	}
-	above = append(above[:len(above):len(above)], id.String())
 	switch ref.Kind {
 	case "GitRepository":
 		return e.gitRepository(ctx, r, field, id, above)
@@ -232,8 +226,8 @@ func (e *Expander) included(
 		return nil, err
 	}
 	for _, inc := range spec.Include {
-		from, err := e.sourceWithin(ctx, r, "spec.sourceRef",
-			reference{Kind: "GitRepository", Namespace: id.Namespace, Name: inc.Repository.Name}, above)
+		from, err := e.source(ctx, r, "spec.sourceRef",
+			reference{Kind: "GitRepository", Namespace: id.Namespace, Name: inc.Repository.Name}, above...)
 		if err != nil {
 			return nil, err
 		}
@@ -242,7 +236,9 @@ func (e *Expander) included(
 			return nil, r.faultf("spec.sourceRef", "names %s, which includes %s: %w", id, inc.Repository.Name, err)
 		}
 	}
-	return &sourceTree{files: files, where: t.where, prefix: t.prefix, commit: t.commit, own: t.own}, nil
+	whole := *t
+	whole.files = files
+	return &whole, nil
 }
 
 // UnlistedSource returns the GitRepository of a Kustomization if the manifests lack it, and it seems to be this repository:
