@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -107,12 +106,8 @@ func (r *reader) finish(x *Expansion, spec kustomizationSpec) error {
 		return nil // Flux ignores the list then
 	}
 	for _, check := range spec.HealthChecks {
-		group, _, ok := strings.Cut(check.APIVersion, "/")
-		if !ok {
-			group = ""
-		}
 		x.Unit.Ready.Objects = append(x.Unit.Ready.Objects,
-			manifests.ID{Group: group, Kind: check.Kind, Namespace: check.Namespace, Name: check.Name})
+			manifests.ID{Group: groupOf(check.APIVersion), Kind: check.Kind, Namespace: check.Namespace, Name: check.Name})
 	}
 	return nil
 }

@@ -44,24 +44,27 @@ func (r *reader) healthExprs(objects []manifests.Object, checks []healthExpr) er
 		}
 		// Flux rejects the whole definition if one check is invalid, even if there are no such
 		// objects.
-		if err := health.Validate(&manifests.HealthCheck{Current: c.Current, InProgress: c.InProgress, Failed: c.Failed}); err != nil {
+		check := &manifests.HealthCheck{Current: c.Current, InProgress: c.InProgress, Failed: c.Failed}
+		if err := health.Validate(check); err != nil {
 			return r.faultf("spec.healthCheckExprs", "for %s: %w", c.Kind, err)
 		}
-		group, _, grouped := strings.Cut(c.APIVersion, "/")
-		if !grouped {
-			group = ""
-		}
-		for i := range objects {
-			if id := objects[i].ID(); id.Group != group || id.Kind != c.Kind && (c.Kind != "" || objects[i].Rules.Health != nil) {
-				continue
-			}
-			objects[i].Rules.Health = &manifests.HealthCheck{
-				From:    "spec.healthCheckExprs of " + r.unit + " at " + r.def.Origin.String(),
-				Current: c.Current, InProgress: c.InProgress, Failed: c.Failed,
+		check.From = "spec.healthCheckExprs of " + r.unit + " at " + r.def.Origin.String()
+		for _, o := range objects {
+			id := o.ID()
+			ofKind := id.Kind == c.Kind || c.Kind == "" && o.Rules.Health == nil
+			if ofKind && id.Group == groupOf(c.APIVersion) {
+				o.Rules.Health = check
 			}
 		}
 	}
 	return nil
+}
+
+func groupOf(apiVersion string) string {
+	if group, _, grouped := strings.Cut(apiVersion, "/"); grouped {
+		return group
+	}
+	return ""
 }
 
 // ignored excludes fields of the objects that a rule selects.
