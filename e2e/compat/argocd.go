@@ -21,7 +21,6 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/git"
@@ -139,9 +138,13 @@ func argoPlace(tasks []argoTask) {
 	for _, t := range tasks {
 		objects = append(objects, manifests.Object{Unstructured: t.Object})
 	}
-	scope := argocd.Scopes(objects)
+	defined := render.DefinedScopes(objects)
 	for _, o := range objects {
-		if namespaced, known := scope(o.ID().GroupKind()); known && !namespaced {
+		namespaced, known := defined[o.GroupKind()]
+		if k := builtin.Lookup(o.GroupKind()); k != nil {
+			namespaced, known = k.Namespaced, true
+		}
+		if known && !namespaced {
 			o.SetNamespace("")
 		}
 	}

@@ -43,7 +43,7 @@ func TestUnitOfAnApplication(t *testing.T) {
 		"apiVersion: v1\nkind: Secret\nmetadata: {name: other, namespace: elsewhere}\n"})
 	o := app(t, here+"source: {repoURL: "+repo+", path: shop, targetRevision: main}\n")
 	after := []manifests.Dependency{{Unit: "gate", Reason: "r"}}
-	x, err := NewExpander(r, nil, Options{}).Application(context.Background(), o, after)
+	x, err := newExpander(r, nil, Options{}).Application(context.Background(), o, after)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -161,7 +161,7 @@ func TestDestinations(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := files(map[string]string{"shop/a.yaml": configMap})
 			o := app(t, "destination: "+test.destination+"\nsource: {repoURL: "+repo+", path: shop}\n")
-			x, err := NewExpander(r, s, Options{Clusters: test.clusters}).Application(context.Background(), o, nil)
+			x, err := newExpander(r, s, Options{Clusters: test.clusters}).Application(context.Background(), o, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -206,7 +206,7 @@ func TestFaults(t *testing.T) {
 				"broken/.argocd-source.yaml": "[]", "mistyped/.argocd-source.yaml": "helm: {valueFiles: CANARY}",
 				"generated/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {generateName: a-}\n",
 			})
-			_, err := NewExpander(r, nil, Options{}).Application(context.Background(), app(t, test.spec), nil)
+			_, err := newExpander(r, nil, Options{}).Application(context.Background(), app(t, test.spec), nil)
 			if err == nil || !strings.Contains(err.Error(), test.want) || !strings.Contains(err.Error(), "Application.argoproj.io argocd/shop (apps.yaml:1)") {
 				t.Errorf("error %v, want %q", err, test.want)
 			}
@@ -333,7 +333,7 @@ func FuzzApplication(f *testing.F) {
 	f.Add("ignoreDifferences: [{}]\n")
 	f.Fuzz(func(t *testing.T, spec string) {
 		for _, o := range parseAll("apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: shop}\nspec:\n"+indented(spec), "a.yaml") {
-			x, err := NewExpander(files(map[string]string{"shop/a.yaml": configMap}), nil, Options{}).Application(context.Background(), o, nil)
+			x, err := newExpander(files(map[string]string{"shop/a.yaml": configMap}), nil, Options{}).Application(context.Background(), o, nil)
 			if err == nil && x.Unit == nil && x.LeftOut == "" {
 				t.Error("neither a unit nor a reason")
 			}

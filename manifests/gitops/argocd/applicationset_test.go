@@ -37,7 +37,7 @@ func made(g *Generated) []string {
 
 func generate(t *testing.T, r *repository, s *Settings, spec string) *Generated {
 	t.Helper()
-	g, err := NewExpander(r, s, Options{}).ApplicationSet(context.Background(), appSet(t, spec))
+	g, err := newExpander(r, s, Options{}).ApplicationSet(context.Background(), appSet(t, spec))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -208,7 +208,7 @@ func TestFaultsOfSets(t *testing.T) {
 		"wrong type":          {"goTemplate: CANARY\n", "field spec.goTemplate must be of type bool"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := NewExpander(files(map[string]string{"text": "just text"}), nil, Options{}).ApplicationSet(context.Background(), appSet(t, test.spec))
+			_, err := newExpander(files(map[string]string{"text": "just text"}), nil, Options{}).ApplicationSet(context.Background(), appSet(t, test.spec))
 			if err == nil || !strings.Contains(err.Error(), test.want) || !strings.Contains(err.Error(), "ApplicationSet.argoproj.io argocd/all (apps.yaml:1)") {
 				t.Errorf("error %v, want %q", err, test.want)
 			}
@@ -249,7 +249,7 @@ func FuzzApplicationSet(f *testing.F) {
 	f.Add("generators: [{git: {repoURL: '" + repo + "', files: [{path: config}]}}]\ntemplatePatch: '{{'\n")
 	f.Fuzz(func(t *testing.T, spec string) {
 		for _, o := range parseAll("apiVersion: argoproj.io/v1alpha1\nkind: ApplicationSet\nmetadata: {name: all}\nspec:\n"+indented(spec), "a.yaml") {
-			g, err := NewExpander(newRepository(), nil, Options{}).ApplicationSet(context.Background(), o)
+			g, err := newExpander(newRepository(), nil, Options{}).ApplicationSet(context.Background(), o)
 			if err == nil && len(g.Applications)+len(g.LeftOut)+len(g.Warnings) == 0 {
 				t.Error("neither Applications nor a reason")
 			}

@@ -29,9 +29,8 @@ type Options struct {
 	Sync []string
 	// Assume reads an OCI source as a chart, and builds what a plugin for kustomize with Helm would build.
 	Assume bool
-	// Scope reports whether a kind is namespaced. Unknown kinds count as namespaced. nil means the
-	// built-in kinds.
-	Scope Scope
+	// Scope reports whether a kind is namespaced. Unknown kinds count as namespaced.
+	Scope func(schema.GroupKind) (namespaced, known bool)
 	// limits are lowered by tests.
 	limits limits
 }
@@ -41,9 +40,6 @@ type ClusterName struct{ Name, Server string }
 
 // Local is the cluster that Argo CD runs on.
 var Local = ClusterName{Name: inClusterName, Server: InCluster}
-
-// Scope returns the scope of a kind.
-type Scope func(schema.GroupKind) (namespaced, known bool)
 
 // limits limit the cost of one ApplicationSet. Zero values mean the defaults.
 type limits struct {
@@ -83,14 +79,8 @@ type Expander struct {
 	options  Options
 }
 
-// NewExpander returns an Expander with the settings of one Argo CD. nil settings mean the defaults.
+// NewExpander returns an Expander with the settings of one Argo CD.
 func NewExpander(renderer Renderer, settings *Settings, o Options) *Expander {
-	if settings == nil {
-		settings = &Settings{}
-	}
-	if o.Scope == nil {
-		o.Scope = Scopes(nil)
-	}
 	o.limits = o.limits.withDefaults()
 	return &Expander{renderer: renderer, settings: settings, options: o}
 }

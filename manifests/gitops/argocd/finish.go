@@ -10,21 +10,8 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
-	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
-
-// Scopes returns the scopes of the built-in kinds and of the kinds that the objects define.
-func Scopes(objects []manifests.Object) Scope {
-	defined := render.DefinedScopes(objects)
-	return func(gk schema.GroupKind) (namespaced, known bool) {
-		if k := builtin.Lookup(gk); k != nil {
-			return k.Namespaced, true
-		}
-		namespaced, known = defined[gk]
-		return namespaced, known
-	}
-}
 
 // place sets the namespace of an object. Objects without one get that of the destination.
 // Cluster-scoped objects get none.

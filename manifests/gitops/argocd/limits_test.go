@@ -10,7 +10,7 @@ import (
 // exceeds expands a definition and checks that it ends with a clear error.
 func exceeds(t *testing.T, limits limits, spec, want string) {
 	t.Helper()
-	g, err := NewExpander(newRepository(), nil, Options{limits: limits}).ApplicationSet(context.Background(), appSet(t, spec))
+	g, err := newExpander(newRepository(), nil, Options{limits: limits}).ApplicationSet(context.Background(), appSet(t, spec))
 	if err == nil {
 		t.Fatalf("made %d Applications", len(g.Applications))
 	}
@@ -87,18 +87,18 @@ func TestCopiesOfTheTemplateAreLimited(t *testing.T) {
 func TestTimeIsLimited(t *testing.T) {
 	// No single Application uses up the CPU time.
 	o := appSet(t, "goTemplate: true\ngenerators: [{"+elementsOf(1000, "a")+"}]\ntemplate: {metadata: {name: '{{range 1000000}}{{end}}{{.a}}'}}\n")
-	_, err := NewExpander(newRepository(), nil, Options{limits: limits{Time: time.Second}}).ApplicationSet(context.Background(), o)
+	_, err := newExpander(newRepository(), nil, Options{limits: limits{Time: time.Second}}).ApplicationSet(context.Background(), o)
 	if err == nil || !strings.Contains(err.Error(), "more than 1s of CPU time") {
 		t.Errorf("error %v", err)
 	}
 	many := "template: {metadata: {name: '{{a}}-{{b}}'}}\ngenerators: [{matrix: {generators: [{" + elementsOf(100, "a") + "}, {" + elementsOf(100, "b") + "}]}}]\n"
-	_, err = NewExpander(newRepository(), nil, Options{limits: limits{Time: time.Nanosecond}}).ApplicationSet(context.Background(), appSet(t, many))
+	_, err = newExpander(newRepository(), nil, Options{limits: limits{Time: time.Nanosecond}}).ApplicationSet(context.Background(), appSet(t, many))
 	if err == nil || !strings.Contains(err.Error(), "takes longer than") {
 		t.Errorf("error %v", err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	if _, err := NewExpander(newRepository(), nil, Options{}).ApplicationSet(ctx, o); err == nil || !strings.Contains(err.Error(), "canceled") {
+	if _, err := newExpander(newRepository(), nil, Options{}).ApplicationSet(ctx, o); err == nil || !strings.Contains(err.Error(), "canceled") {
 		t.Errorf("error %v", err)
 	}
 }

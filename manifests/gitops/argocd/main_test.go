@@ -1,6 +1,7 @@
 package argocd
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -9,9 +10,11 @@ import (
 
 	"go.uber.org/goleak"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -114,7 +117,7 @@ const here = "destination: {server: https://kubernetes.default.svc, namespace: s
 
 func expand(t *testing.T, r *repository, s *Settings, o manifests.Object) *Expansion {
 	t.Helper()
-	x, err := NewExpander(r, s, Options{}).Application(context.Background(), o, nil)
+	x, err := newExpander(r, s, Options{}).Application(context.Background(), o, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -143,4 +146,13 @@ func contains(t *testing.T, texts []string, parts ...string) {
 		}
 	}
 	t.Errorf("none of %q says %q", texts, parts)
+}
+
+// newExpander returns an Expander that knows the built-in kinds. nil settings mean the defaults.
+func newExpander(r Renderer, s *Settings, o Options) *Expander {
+	o.Scope = func(gk schema.GroupKind) (namespaced, known bool) {
+		k := builtin.Lookup(gk)
+		return k != nil && k.Namespaced, k != nil
+	}
+	return NewExpander(r, cmp.Or(s, &Settings{}), o)
 }

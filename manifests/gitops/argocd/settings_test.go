@@ -158,7 +158,7 @@ func TestGates(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			set := NewExpander(nil, test.settings, Options{}).Gates(unit, objects)
+			set := newExpander(nil, test.settings, Options{}).Gates(unit, objects)
 			got := map[manifests.ID][]string{}
 			for id, after := range set.After {
 				for _, d := range after {
@@ -182,7 +182,7 @@ func TestGates(t *testing.T) {
 
 func TestGatesOfOneWave(t *testing.T) {
 	objects := parseAll("apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n---\napiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: b}\n", "x")
-	set := NewExpander(nil, nil, Options{}).Gates(manifests.Unit{Name: "u"}, objects)
+	set := newExpander(nil, nil, Options{}).Gates(manifests.Unit{Name: "u"}, objects)
 	if len(set.Units) > 0 || len(set.After[objects[1].ID()]) > 0 {
 		t.Errorf("gates %+v", set)
 	}
@@ -196,7 +196,7 @@ func TestManyGates(t *testing.T) {
 		o.Rules = &manifests.Rules{Wave: i}
 		objects = append(objects, o)
 	}
-	set := NewExpander(nil, &Settings{ApplicationHealth: true}, Options{}).Gates(manifests.Unit{Name: "u"}, objects)
+	set := newExpander(nil, &Settings{ApplicationHealth: true}, Options{}).Gates(manifests.Unit{Name: "u"}, objects)
 	total := 0
 	for _, after := range set.After {
 		total += len(after)
