@@ -21,6 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/chart"
+	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 // Charts renders Helm charts for one expansion. It implements flux.Charts.
@@ -296,14 +297,11 @@ func valuesFile(from *chart.Chart, s flux.ChartSource, name string) ([]byte, err
 		return nil, fmt.Errorf("the values file %q leaves the repository", name)
 	}
 	text, err := fs.ReadFile(s.Files, clean)
-	var at *fs.PathError
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("the values file %q of %s: %w", name, s.From, fs.ErrNotExist)
-	case errors.As(err, &at):
-		return nil, fmt.Errorf("the values file %q cannot be read: %w", name, at.Err)
 	case err != nil:
-		return nil, fmt.Errorf("the values file %q cannot be read: %w", name, err)
+		return nil, fmt.Errorf("the values file %q cannot be read: %w", name, tree.PathCause(err))
 	}
 	return text, nil
 }

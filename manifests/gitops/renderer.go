@@ -150,15 +150,12 @@ func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest)
 		}
 	}
 	result, err := render.Kustomization(ctx, target, render.Changes{}, inner)
-	if skipped := (*skippedError)(nil); errors.As(err, &skipped) {
-		return nil, fmt.Errorf("%w: %w", argocd.ErrUnavailable, err)
-	}
 	switch {
-	case errors.Is(err, render.ErrProgram) && !q.EnableHelm:
+	case errors.As(err, new(*skippedError)), errors.Is(err, render.ErrProgram) && q.EnableHelm:
+		return nil, fmt.Errorf("%w: %w", argocd.ErrUnavailable, err)
+	case errors.Is(err, render.ErrProgram):
 		return nil, fmt.Errorf("%w: %w (to render charts, add --enable-helm to kustomize.buildOptions of argocd-cm)",
 			argocd.ErrUnavailable, err)
-	case errors.Is(err, render.ErrProgram):
-		return nil, fmt.Errorf("%w: %w", argocd.ErrUnavailable, err)
 	case err != nil:
 		return nil, err
 	}

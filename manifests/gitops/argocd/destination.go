@@ -43,8 +43,7 @@ func (x *expansion) isThisCluster(d destination) bool {
 		return true
 	}
 	return slices.ContainsFunc(x.settings.Clusters, func(c Cluster) bool {
-		known := ClusterName{Name: c.Name, Server: c.Server}
-		return wanted.meets(known) && slices.ContainsFunc(these, known.meets)
+		return c.meets(wanted) && slices.ContainsFunc(these, c.meets)
 	})
 }
 

@@ -41,15 +41,12 @@ func (s *set) generate(g map[string]any, depth int) ([]params, error) {
 	switch {
 	case outside[kind] != "":
 		return nil, leaveOut("generator %s is %w: %s", kind, manifests.Unsupported, outside[kind])
-	case kind == "matrix" || kind == "merge":
-		if depth >= 2 {
-			return nil, fmt.Errorf("%s is nested too deeply: at most one matrix or merge within another", kind)
-		}
-		if kind == "matrix" {
-			all, err = s.matrix(body, depth+1)
-		} else {
-			all, err = s.merge(body, depth+1)
-		}
+	case (kind == "matrix" || kind == "merge") && depth >= 2:
+		return nil, fmt.Errorf("%s is nested too deeply: at most one matrix or merge within another", kind)
+	case kind == "matrix":
+		all, err = s.matrix(body, depth+1)
+	case kind == "merge":
+		all, err = s.merge(body, depth+1)
 	default:
 		all, err = s.leaf(kind, body)
 	}
@@ -166,11 +163,11 @@ func (s *set) clusters(body map[string]any) ([]params, error) {
 	known := s.knownClusters()
 	local := func(c Cluster) bool { return strings.TrimRight(c.Server, "/") == InCluster }
 	if selector.empty() && !slices.ContainsFunc(known, local) {
-		known = append(known, Cluster{Name: inClusterName, Server: InCluster})
+		known = append(known, Cluster{ClusterName: Local})
 	}
 	var all []params
 	for _, c := range known {
-		if !selector.empty() && !selector.matches(c.Labels) {
+		if !selector.matches(c.Labels) {
 			continue
 		}
 		p := s.clusterParams(c)
@@ -195,7 +192,7 @@ func (s *set) clusters(body map[string]any) ([]params, error) {
 func (s *set) knownClusters() []Cluster {
 	known := slices.Clone(s.settings.Clusters)
 	for _, c := range s.options.Clusters {
-		is := func(k Cluster) bool { return c.meets(ClusterName{Name: k.Name, Server: k.Server}) }
+		is := func(k Cluster) bool { return c.meets(k.ClusterName) }
 		if !c.meets(Local) && !slices.ContainsFunc(known, is) {
 			known = append(known, Cluster{Name: cmp.Or(c.Name, c.Server), Server: c.Server, Labels: map[string]string{}})
 		}
@@ -258,19 +255,12 @@ func (s *set) addValues(p params, values any) error {
 
 // selected keeps the parameter sets that match the generator's selector.
 func (s *set) selected(g map[string]any, all []params) ([]params, error) {
-	raw, ok := g["selector"]
-	if !ok || raw == nil {
+	if g["selector"] == nil {
 		return all, nil
 	}
-	selector, err := selectorOf(raw)
+	selector, err := selectorOf(g["selector"])
 	if err != nil {
 		return nil, err
 	}
-	var kept []params
-	for _, p := range all {
-		if selector.matches(flattened(p)) {
-			kept = append(kept, p)
-		}
-	}
-	return kept, nil
+	return slices.DeleteFunc(all, func(p params) bool { return !selector.matches(flattened(p)) }), nil
 }

@@ -65,8 +65,9 @@ type Settings struct {
 // Cluster is a cluster that Argo CD knows. It contains only the parts of the Secret that generators
 // may use.
 type Cluster struct {
-	Name, Server, Project string
-	Labels, Annotations   map[string]string
+	ClusterName
+	Project             string
+	Labels, Annotations map[string]string
 }
 
 func (s *Settings) controllerNamespace() string { return cmp.Or(s.Namespace, "argocd") }
@@ -104,14 +105,12 @@ func (s *Settings) Ignored(id manifests.ID) []manifests.IgnoredFields { return i
 func ReadSettings(objects []manifests.Object) (*Settings, []string) {
 	r := &settingsReader{settings: &Settings{}}
 	for _, o := range objects {
-		if o.Unstructured != nil {
-			r.object(o)
-		}
+		r.object(o)
 	}
 	slices.SortFunc(r.settings.Clusters, func(a, b Cluster) int {
 		return cmp.Or(strings.Compare(a.Name, b.Name), strings.Compare(a.Server, b.Server))
 	})
-	r.settings.Clusters = slices.CompactFunc(r.settings.Clusters, func(a, b Cluster) bool { return a.Name == b.Name && a.Server == b.Server })
+	r.settings.Clusters = slices.CompactFunc(r.settings.Clusters, func(a, b Cluster) bool { return a.ClusterName == b.ClusterName })
 	return r.settings, r.warnings
 }
 
