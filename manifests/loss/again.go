@@ -1,7 +1,6 @@
 package loss
 
 import (
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -39,8 +38,8 @@ func (j *judge) filledIn(l *verify.Live) bool {
 	if l.ID.Kind != "Secret" || j.mistakes[l.ID].Rule != kinds.GeneratedValue {
 		return false
 	}
-	i := slices.IndexFunc(j.Manifests, func(o manifests.Object) bool { return o.ID() == l.ID }) // only a manifest has a mistake
-	given := len(nested.Map(j.Manifests[i].Object, "data")) + len(nested.Map(j.Manifests[i].Object, "stringData"))
+	manifest := j.inCommit[l.ID].Object // only a manifest has a mistake
+	given := len(nested.Map(manifest, "data")) + len(nested.Map(manifest, "stringData"))
 	return given == 0 || l.Object != nil && len(nested.Map(l.Object.Object, "data")) > given
 }
 
@@ -59,8 +58,8 @@ func withFix(m kinds.Found) string { return m.Message + ". " + strings.TrimSuffi
 func (j *judge) unfound(l *verify.Live, kind *kinds.ExternalKind) string {
 	var manifest map[string]any
 	where := "what creates the object"
-	if i := slices.IndexFunc(j.Manifests, func(o manifests.Object) bool { return o.GetName() == l.ID.Name && o.ID() == l.ID }); i >= 0 {
-		manifest, where = j.Manifests[i].Object, j.Manifests[i].Origin.String()
+	if o, rendered := j.inCommit[l.ID]; rendered {
+		manifest, where = o.Object, o.Origin.String()
 	}
 	if field := kind.Unfound(l.Object, manifest); field != "" {
 		return "its external resource is kept, but the next cluster would create another; commit this to " + where + ": " + bounded(field)

@@ -190,18 +190,17 @@ func (j *judge) rootOf(id manifests.ID) (root manifests.ID, isSource bool) {
 		if class != Derived {
 			return l.ID, class == InGit && l.Class != verify.Expected || class == Disposable
 		}
-		l = j.creatorOf(l)
+		owner := cmp.Or(j.ownersOf(l)...)
+		l = cmp.Or(owner, j.byID[l.AppliedBy])
 	}
 	return manifests.ID{}, false
 }
 
-// creatorOf returns the owner of an object, or else the Flux or Argo CD object that has applied it; nil if there is neither.
-func (j *judge) creatorOf(l *verify.Live) *verify.Live {
+// ownersOf looks up each owner of an object in its namespace and then without one. What is not found is nil.
+func (j *judge) ownersOf(l *verify.Live) (all []*verify.Live) {
 	for _, o := range l.Owners {
 		gk := schema.FromAPIVersionAndKind(o.APIVersion, o.Kind).GroupKind()
-		if owner := cmp.Or(j.byID[manifests.NewID(gk, l.ID.Namespace, o.Name)], j.byID[manifests.NewID(gk, "", o.Name)]); owner != nil {
-			return owner
-		}
+		all = append(all, j.byID[manifests.NewID(gk, l.ID.Namespace, o.Name)], j.byID[manifests.NewID(gk, "", o.Name)])
 	}
-	return j.byID[l.AppliedBy]
+	return all
 }

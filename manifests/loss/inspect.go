@@ -112,15 +112,8 @@ func (p *Preview) within(most int) *Preview {
 		}
 	}
 	if left := len(p.Lost) - most; left > 0 {
-		slices.SortStableFunc(p.Lost, func(a, b Item) int {
-			switch {
-			case a.Counts() == b.Counts():
-				return 0
-			case a.Counts():
-				return -1
-			}
-			return 1
-		})
+		excused := slices.DeleteFunc(slices.Clone(p.Lost), Item.Counts)
+		p.Lost = append(p.Counting(), excused...)
 		p.Lost, p.LeftOut = p.Lost[:most:most], left
 	}
 	if left := len(p.Volumes) - most; left > 0 {

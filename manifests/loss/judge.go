@@ -61,10 +61,12 @@ type Contents struct {
 type judge struct {
 	Rules
 	Contents
-	byID    map[manifests.ID]*verify.Live
-	hosts   index.Hosts
-	groups  map[Group]Group
-	preview *Preview
+	byID map[manifests.ID]*verify.Live
+	// inCommit has the Manifests by ID.
+	inCommit map[manifests.ID]manifests.Object
+	hosts    index.Hosts
+	groups   map[Group]Group
+	preview  *Preview
 	// mistakes are those of the manifests that are a loss.
 	mistakes map[manifests.ID]kinds.Found
 }
@@ -73,11 +75,14 @@ type judge struct {
 func Judge(c Contents, rules Rules) *Preview {
 	j := &judge{
 		Rules: rules, Contents: c, byID: make(map[manifests.ID]*verify.Live, len(c.Live)), groups: map[Group]Group{},
-		hosts: index.Hosts{}, mistakes: losingMistakes(c.Manifests, rules.Kept),
+		inCommit: map[manifests.ID]manifests.Object{}, hosts: index.Hosts{}, mistakes: losingMistakes(c.Manifests, rules.Kept),
 		preview: &Preview{ClusterID: c.ClusterID, At: rules.Now, Live: len(c.Live)},
 	}
 	if rules.MayBeNewer {
 		j.Managers = nil
+	}
+	for _, o := range c.Manifests {
+		j.inCommit[o.ID()] = o
 	}
 	for i := range c.Live {
 		j.byID[c.Live[i].ID] = &c.Live[i]

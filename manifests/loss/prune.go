@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
@@ -34,7 +33,6 @@ func prunersOf(l *verify.Live) (all []kinds.Pruner) {
 // pruning finds out why objects would be deleted.
 type pruning struct {
 	*judge
-	inCommit map[manifests.ID]manifests.Object
 	// definitions are the CRDs by API group.
 	definitions map[string][]*verify.Live
 }
@@ -42,10 +40,7 @@ type pruning struct {
 // prunes describes what Flux or Argo CD may delete when it applies the manifests: objects with data, and all
 // objects of a definition that is being deleted. It assumes that each definition prunes, and takes its objects with it.
 func (j *judge) prunes() (all []string) {
-	p := pruning{judge: j, inCommit: map[manifests.ID]manifests.Object{}, definitions: map[string][]*verify.Live{}}
-	for _, o := range j.Manifests {
-		p.inCommit[o.ID()] = o
-	}
+	p := pruning{judge: j, definitions: map[string][]*verify.Live{}}
 	for i := range j.Live {
 		if l := &j.Live[i]; l.ID.Kind == "CustomResourceDefinition" {
 			_, group, _ := strings.Cut(l.ID.Name, ".")
@@ -138,12 +133,7 @@ func (p pruning) whyReplaced(l *verify.Live) string {
 // parents returns the objects whose deletion takes l with it. Those that the cluster does not have are nil.
 func (p pruning) parents(l *verify.Live) []*verify.Live {
 	all := append(slices.Clone(p.definitions[l.ID.Group]), p.byID[manifests.ID{Kind: "Namespace", Name: l.ID.Namespace}])
-	for _, ref := range l.Owners {
-		gk := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind()
-		for _, namespace := range []string{l.ID.Namespace, ""} {
-			all = append(all, p.byID[manifests.NewID(gk, namespace, ref.Name)])
-		}
-	}
+	all = append(all, p.ownersOf(l)...)
 	if len(prunersOf(l)) > 0 {
 		all = append(all, p.byID[l.AppliedBy])
 	}

@@ -96,8 +96,8 @@ func (j *judge) unhealthy() []string {
 // otherImages returns the images of an object's ready pods that its manifest does not have.
 func (j *judge) otherImages(id manifests.ID) (images []string) {
 	owner := j.byID[id]
-	i := slices.IndexFunc(j.Manifests, func(o manifests.Object) bool { return o.GetName() == id.Name && o.ID() == id })
-	if owner == nil || i < 0 {
+	manifest, rendered := j.inCommit[id]
+	if owner == nil || !rendered {
 		return nil
 	}
 	for _, l := range j.Live {
@@ -106,7 +106,7 @@ func (j *judge) otherImages(id manifests.ID) (images []string) {
 			images = append(images, imagesOf(l.Object)...)
 		}
 	}
-	inGit := imagesOf(j.Manifests[i].Unstructured)
+	inGit := imagesOf(manifest.Unstructured)
 	return slices.DeleteFunc(text.Distinct(images), func(image string) bool { return slices.Contains(inGit, image) })
 }
 
