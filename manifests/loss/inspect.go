@@ -5,37 +5,19 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/go-logr/logr"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/client-go/rest"
-	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
 // Options of Inspect.
 type Options struct {
-	Config *rest.Config
-	// Ask is the configuration for dry runs. Nil means Config.
-	Ask *rest.Config
-	// Expected lists objects that are not in the repository but that a run creates, for example
-	// bootstrap Secrets.
-	Expected []manifests.ID
-	// Inventory and Makers are as in verify.Options.
-	Inventory *verify.Inventory
-	Makers    map[manifests.ID]manifests.Maker
-	// Confidential texts and values of Secrets do not appear in the preview. Nil means no
-	// texts.
-	Confidential *redact.Texts
-	Clock        clock.Clock
-	Log          logr.Logger
-	// Simulated is true if the cluster runs no containers. Its volumes count all the same.
-	Simulated bool
+	// Options say how to read the cluster and what belongs to it. Inspect sets their Listing.
+	verify.Options
 	// Save also returns the objects for a snapshot.
 	Save bool
 	Rules
@@ -62,18 +44,8 @@ func Inspect(ctx context.Context, objects []manifests.Object, o Options) (*Previ
 	if o.DisposableObjects || o.MayBePartial {
 		listing.Unanswered = func(gv schema.GroupVersion) { c.Unanswered = append(c.Unanswered, gv) }
 	}
-	report, err := verify.Verify(ctx, objects, verify.Options{
-		Config:       o.Config,
-		Ask:          o.Ask,
-		Simulated:    o.Simulated,
-		Expected:     o.Expected,
-		Inventory:    o.Inventory,
-		Confidential: o.Confidential,
-		Clock:        o.Clock,
-		Log:          o.Log,
-		Makers:       o.Makers,
-		Listing:      listing,
-	})
+	o.Listing = listing
+	report, err := verify.Verify(ctx, objects, o.Options)
 	if err != nil {
 		return nil, fmt.Errorf("check for data loss: %w", err)
 	}
