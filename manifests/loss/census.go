@@ -60,11 +60,9 @@ type counter struct {
 	signs []sign
 }
 
-const endpointSlice = "EndpointSlice.discovery.k8s.io"
-
 // counted reports whether signsOf needs all fields of a kind.
 func counted(gk schema.GroupKind) bool {
-	return readyPods[gk.String()] != "" || gk.String() == endpointSlice || gk == index.Claim || kinds.Of(gk).Hosts != ""
+	return readyPods[gk.String()] != "" || gk == index.EndpointSlice || gk == index.Claim || kinds.Of(gk).Hosts != ""
 }
 
 // readyPods has the field in the status of each workload that counts them.
@@ -90,7 +88,7 @@ func signsOf(id manifests.ID, m *metav1.PartialObjectMetadata, object map[string
 		if n := nested.Int(object, 0, "spec", "replicas"); n > 0 {
 			signs = append(signs, sign{what: "all but one replica of " + id.String(), objects: itself, replicas: n})
 		}
-	case gk.String() == endpointSlice:
+	case gk == index.EndpointSlice:
 		signs = endpointsOf(manifests.NewID(index.Service, id.Namespace, m.Labels[discoveryv1.LabelServiceName]), object)
 	case gk == index.Claim && nested.String(object, "status", "phase") == "Bound" && (owner == nil || owner.Kind != "Pod"):
 		// Their number follows that of replicas, and operators choose their names.

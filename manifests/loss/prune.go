@@ -12,11 +12,10 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
-
-const helmRelease = "HelmRelease.helm.toolkit.fluxcd.io"
 
 // prunersOf returns the tools that have applied an object, and that no annotation keeps from deleting it.
 func prunersOf(l *verify.Live) (all []kinds.Pruner) {
@@ -67,7 +66,7 @@ func (j *judge) holdsData(l *verify.Live) bool {
 	if l.Object == nil || l.Deleting {
 		return false
 	}
-	if l.ID.GroupKind().String() == "PersistentVolumeClaim" {
+	if l.ID.GroupKind() == index.Claim {
 		_, _, harmless := j.harmless(volume{claim: l}, l)
 		return !harmless && !j.DisposableVolumes && nested.String(l.Object.Object, "status", "phase") == "Bound"
 	}
@@ -142,7 +141,7 @@ func (p pruning) parents(l *verify.Live) []*verify.Live {
 
 // whyUninstalled says how the commit makes Flux uninstall the release of a HelmRelease that stays in Git.
 func (p pruning) whyUninstalled(l *verify.Live) string {
-	if l == nil || l.Object == nil || l.ID.GroupKind().String() != helmRelease {
+	if l == nil || l.Object == nil || l.ID.GroupKind() != index.HelmRelease {
 		return ""
 	}
 	next, rendered := p.inCommit[l.ID]

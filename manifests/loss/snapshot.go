@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -31,7 +32,7 @@ type Saved struct {
 }
 
 // IsSecret reports whether the object is a Secret.
-func (s Saved) IsSecret() bool { return s.ID.GroupKind().String() == "Secret" }
+func (s Saved) IsSecret() bool { return s.ID.GroupKind() == index.Secret }
 
 // maxSnapshot limits the objects of a snapshot, in bytes. They are in memory until they are stored.
 const maxSnapshot = 384 << 20

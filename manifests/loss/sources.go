@@ -17,8 +17,7 @@ import (
 // ServiceAccounts without managedFields, HelmReleases for their release, and ReplicaSets for their images. Workloads that may
 // store data on nodes and custom resources that represent external data are also read completely.
 var wholeKinds = sets.New(
-	"ServiceAccount", "Service", "PersistentVolume", "PersistentVolumeClaim", helmRelease,
-	replicaSet,
+	"ServiceAccount", "Service", "PersistentVolume", "PersistentVolumeClaim", "HelmRelease.helm.toolkit.fluxcd.io", replicaSet,
 )
 
 func whole(gk schema.GroupKind, categories []string) bool {
@@ -33,7 +32,7 @@ func needed(o *unstructured.Unstructured) bool {
 		return nested.Int(o.Object, 0, "status", "readyReplicas") > 0
 	}
 	if !kinds.Of(gk).DataOnNodes {
-		return gk.String() != endpointSlice && gk.Kind != "DaemonSet" // these are only counted
+		return gk != index.EndpointSlice && gk.Kind != "DaemonSet" // these are only counted
 	}
 	paths, _ := directories(o)
 	return len(paths) > 0

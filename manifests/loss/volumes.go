@@ -27,7 +27,7 @@ func (j *judge) volumes() []Item {
 	seen := map[manifests.ID]bool{}
 	for i := range j.Live {
 		l := &j.Live[i]
-		if l.ID.GroupKind().String() != "PersistentVolume" || l.Object == nil {
+		if l.ID.GroupKind() != index.Volume || l.Object == nil {
 			continue
 		}
 		v, holds := j.volumeOf(l)
@@ -42,7 +42,7 @@ func (j *judge) volumes() []Item {
 	for i := range j.Live {
 		// The claim is bound, but its volume was not found.
 		l := &j.Live[i]
-		isClaim := l.ID.GroupKind().String() == "PersistentVolumeClaim"
+		isClaim := l.ID.GroupKind() == index.Claim
 		if isClaim && l.Object != nil && !seen[l.ID] && nested.String(l.Object.Object, "status", "phase") == "Bound" {
 			out = append(out, j.data(volume{claim: l,
 				Name:  nested.String(l.Object.Object, "spec", "volumeName"),

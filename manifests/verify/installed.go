@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 )
 
@@ -53,7 +54,7 @@ func (in installations) explains(s stray) bool {
 // definedGroup returns the API group of a CRD. ok is false for other objects.
 func definedGroup(id manifests.ID) (group string, ok bool) {
 	_, group, ok = strings.Cut(id.Name, ".")
-	return group, ok && id.GroupKind().String() == "CustomResourceDefinition.apiextensions.k8s.io"
+	return group, ok && id.GroupKind() == index.CRD
 }
 
 // inputOf returns the object from which an operator has created a stray, although no owner reference says so. Either a label or an

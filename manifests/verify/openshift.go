@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
@@ -36,7 +37,7 @@ func setByTriggers(o manifests.Object) ignores {
 // ofProject reports whether an object is the Namespace of a rendered Project.
 func (c *classifier) ofProject(id manifests.ID) bool {
 	_, rendered := c.rendered(manifests.NewID(openshift.Project, "", id.Name))
-	return rendered && id.GroupKind().String() == "Namespace"
+	return rendered && id.GroupKind() == index.Namespace
 }
 
 // managersOfOLM are the names of its two programs, and the field managers with which it applies
