@@ -116,10 +116,7 @@ func (j *judge) add(item Item) {
 		j.preview.Volumes = append(j.preview.Volumes, item)
 	}
 	key := Group{Class: item.Class, Reason: item.Reason}
-	g, ok := j.groups[key]
-	if !ok {
-		g = Group{Class: item.Class, Reason: item.Reason, Example: item.ID}
-	}
+	g := cmp.Or(j.groups[key], Group{Class: item.Class, Reason: item.Reason, Example: item.ID})
 	g.Count++
 	if item.ID.Compare(g.Example) < 0 {
 		g.Example = item.ID

@@ -131,10 +131,7 @@ func (c *classifier) addInput(r cluster.Resource, o metav1.Object) {
 // group counts an object that is not extra. The caller must hold the lock.
 func (c *classifier) group(class Class, reason string, id manifests.ID) {
 	key := Group{Class: class, Reason: reason}
-	g, ok := c.groups[key]
-	if !ok {
-		g = Group{Class: class, Reason: reason, Example: id}
-	}
+	g := cmp.Or(c.groups[key], Group{Class: class, Reason: reason, Example: id})
 	g.Count++
 	if id.Compare(g.Example) < 0 {
 		g.Example = id

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -70,7 +71,7 @@ func (m *comparer) comparison(ctx context.Context, i int, live *unstructured.Uns
 	notManual := slices.Concat(c.ignored, ownFields(o.ID()))
 	c.added, c.whole = setByHand(want, have, live.GetManagedFields(), notManual, c.used, m.most()), m.most() > maxDifferences
 	c.found = c.added
-	if rules, ok := o.Object["rules"]; ok && o.Object["aggregationRule"] != nil && !c.sameRules(rules) {
+	if rules, ok := o.Object["rules"]; ok && o.Object["aggregationRule"] != nil && len(diff(rules, live.Object["rules"], nil)) > 0 {
 		c.used.add(aggregated, []string{"rules"})
 	}
 	if createdOnly(o) && (c.whole || len(c.found) == 0) {
@@ -106,11 +107,6 @@ func (m *comparer) most() int {
 		return mostDifferences
 	}
 	return maxDifferences
-}
-
-// sameRules reports whether the live rules of an aggregated role match the rendered ones.
-func (c *comparison) sameRules(rules any) bool {
-	return len(diff(rules, c.live.Object["rules"], nil)) == 0
 }
 
 // pruned returns both objects without the fields that rules of the repository ignore, and without the empty fields
@@ -220,10 +216,7 @@ type verb func(*cluster.Client, context.Context, cluster.Write) (*unstructured.U
 
 // dryRun retries when the server is busy or the connection breaks.
 func (m *comparer) dryRun(ctx context.Context, send verb, w cluster.Write) (*unstructured.Unstructured, error) {
-	asker := m.asker
-	if asker == nil {
-		asker = m.client
-	}
+	asker := cmp.Or(m.asker, m.client)
 	var last error
 	for attempt := range rounds {
 		result, err := send(asker, ctx, w)

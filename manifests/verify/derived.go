@@ -45,7 +45,7 @@ func byKind(s stray, known map[manifests.ID]bool) string {
 	case "PersistentVolumeClaim":
 		return when(ofStatefulSet(s.id, known), "the claim of a StatefulSet")
 	case "Secret", "ConfigMap":
-		return helmRelease(s)
+		return when(s.labels["owner"] == "helm" && strings.HasPrefix(s.id.Name, helmRecord), "the record of a Helm release")
 	}
 	return ""
 }
@@ -55,10 +55,6 @@ func when(holds bool, reason string) string {
 		return reason
 	}
 	return ""
-}
-
-func helmRelease(s stray) string {
-	return when(s.labels["owner"] == "helm" && strings.HasPrefix(s.id.Name, helmRecord), "the record of a Helm release")
 }
 
 // claimName matches a claim of a StatefulSet: template, set, ordinal. Both names can contain

@@ -43,16 +43,14 @@ func mayBeGone(o manifests.Object) (rule, detail string) {
 	if restores(o) {
 		return ruleRestore, "not found. It is deleted with its backup, so its result is unknown"
 	}
-	if o.Rules == nil {
-		return "", ""
-	}
-	if hook := o.Rules.Hook; hook != nil && hook.DeleteSucceeded {
+	rules := o.EffectiveRules()
+	if rules.Hook != nil && rules.Hook.DeleteSucceeded {
 		return ruleHook, "not found. It is deleted after it succeeds, so its result is unknown"
 	}
-	if hook := o.Rules.Hook; hook != nil && hook.NamedByRun {
+	if rules.Hook != nil && rules.Hook.NamedByRun {
 		return ruleNameless, "not found. It has another name in each sync, so its result is unknown"
 	}
-	if o.Rules.Optional {
+	if rules.Optional {
 		return ruleOptional, "it does not exist"
 	}
 	return "", ""

@@ -118,20 +118,10 @@ func ignoredIn(o manifests.Object, scaled map[manifests.ID]manifests.ID) ignores
 			out = append(out, ignore{path, "an operator adds the field"})
 		}
 	}
-	const bundle = "a controller sets the caBundle"
+	if path := caBundles[id.Group]; path != nil && injected(o.Unstructured) {
+		out = append(out, ignore{path, "a controller sets the caBundle"})
+	}
 	switch id.Group {
-	case "admissionregistration.k8s.io":
-		if injected(o.Unstructured) {
-			out = append(out, ignore{[]string{"webhooks", "*", "clientConfig", "caBundle"}, bundle})
-		}
-	case "apiextensions.k8s.io":
-		if injected(o.Unstructured) {
-			out = append(out, ignore{[]string{"spec", "conversion", "webhook", "clientConfig", "caBundle"}, bundle})
-		}
-	case "apiregistration.k8s.io":
-		if injected(o.Unstructured) {
-			out = append(out, ignore{[]string{"spec", "caBundle"}, bundle})
-		}
 	case openshift.DeploymentConfig.Group:
 		out = append(out, setByTriggers(o)...)
 	case "rbac.authorization.k8s.io":
@@ -143,6 +133,13 @@ func ignoredIn(o manifests.Object, scaled map[manifests.ID]manifests.ID) ignores
 }
 
 const aggregated = "a controller sets the rules of an aggregated role"
+
+// caBundles has the path of the caBundle in each API group that has one.
+var caBundles = map[string][]string{
+	"admissionregistration.k8s.io": {"webhooks", "*", "clientConfig", "caBundle"},
+	"apiextensions.k8s.io":         {"spec", "conversion", "webhook", "clientConfig", "caBundle"},
+	"apiregistration.k8s.io":       {"spec", "caBundle"},
+}
 
 // injected reports whether a controller fills in the caBundle. This is the case if an
 // annotation requests it or if the rendered caBundle is empty.

@@ -17,7 +17,7 @@ const compareDelay = 2 * time.Second
 // verifyUntilMatch compares the objects with the cluster. While they differ, it compares again after each change of
 // one of them, for up to Options.MatchTimeout. It returns the last result.
 func verifyUntilMatch(ctx context.Context, t *target) (*Report, error) {
-	report, err := verifyOnce(ctx, newVerifier(t.objects, t.Options, t.client))
+	report, err := verifyOnce(ctx, t)
 	if t.MatchTimeout <= 0 || err == nil && report.Clean() {
 		return report, err
 	}
@@ -31,7 +31,7 @@ func verifyUntilMatch(ctx context.Context, t *target) (*Report, error) {
 	if now := t.Clock.Now(); t.Tell != nil {
 		t.Tell(Wait{For: "the cluster to match the manifests", Since: now, Until: now.Add(t.MatchTimeout)})
 	}
-	compare := func() (*Report, error) { return verifyOnce(ctx, newVerifier(t.objects, t.Options, t.client)) }
+	compare := func() (*Report, error) { return verifyOnce(ctx, t) }
 	return t.compareAgain(ctx, compare, changed, err)
 }
 

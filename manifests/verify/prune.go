@@ -101,38 +101,24 @@ func (p *pruner) whole(from string, want, have map[string]any) {
 // both removes a path from both sides. If the values differ, it records the use of the rule.
 // label is the full path, because want and have can be parts of an object.
 func (p *pruner) both(from string, label, path []string, want, have map[string]any) {
-	w, inWant := removed(want, path)
-	h, inHave := removed(have, path)
+	_, w, inWant := without(want, path)
+	_, h, inHave := without(have, path)
 	if inWant != inHave || inWant && !reflect.DeepEqual(w, h) {
 		p.used.add(from, label)
 	}
 }
 
-// removed removes and returns the value at a path. Numbers are list indexes.
-func removed(root map[string]any, path []string) (any, bool) {
-	if len(path) == 0 {
-		return nil, false
-	}
-	value, ok := root[path[0]]
-	if !ok {
-		return nil, false
-	}
-	if len(path) == 1 {
-		delete(root, path[0])
-		return value, true
-	}
-	var taken any
-	root[path[0]], taken, ok = without(value, path[1:])
-	return taken, ok
-}
-
-// without does the same for any value. It also returns the remaining value, because removing an
-// element creates a new list.
+// without removes the value at a path, in which numbers are list indexes, and returns it as taken. A map is changed in
+// place. Removing an element creates a new list, so it also returns what is left.
 func without(value any, path []string) (left, taken any, ok bool) {
 	switch v := value.(type) {
 	case map[string]any:
-		taken, ok = removed(v, path)
-		return v, taken, ok
+		field, found := v[path[0]]
+		if !found || len(path) == 1 {
+			delete(v, path[0])
+			return v, field, found
+		}
+		v[path[0]], taken, ok = without(field, path[1:])
 	case []any:
 		i, err := strconv.Atoi(path[0])
 		if err != nil || i < 0 || i >= len(v) {
@@ -143,9 +129,8 @@ func without(value any, path []string) (left, taken any, ok bool) {
 			return slices.Delete(v, i, i+1), taken, true
 		}
 		v[i], taken, ok = without(v[i], path[1:])
-		return v, taken, ok
 	}
-	return value, nil, false
+	return value, taken, ok
 }
 
 // indexed converts the path of a JSON pointer to the notation of this package.
@@ -177,7 +162,7 @@ func (p *pruner) expression(ctx context.Context, from, expression string, want, 
 			if kept(path) || len(path) == 0 {
 				return fmt.Errorf("%s: jq expression %q selects a field that every object needs", from, clipped(expression))
 			}
-			if value, ok := removed(object, path); ok {
+			if _, value, ok := without(object, path); ok {
 				taken[i] = append(taken[i], value)
 			}
 		}

@@ -83,11 +83,9 @@ func (v *stabilityCheck) left(now time.Time) (time.Duration, bool) {
 
 // culprits returns the objects that interrupted the period, latest first.
 func (v *stabilityCheck) culprits() []int {
-	items := slices.Collect(maps.Keys(v.relapses))
-	slices.SortFunc(items, func(a, b int) int {
+	return slices.SortedFunc(maps.Keys(v.relapses), func(a, b int) int {
 		return cmp.Or(v.relapses[b].at.Compare(v.relapses[a].at), cmp.Compare(a, b))
 	})
-	return items
 }
 
 // says describes how an object interrupted the period.

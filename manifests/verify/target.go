@@ -142,8 +142,7 @@ func (t *target) rendered(id manifests.ID) (i int, ok bool) {
 	if !ok || t.Listing == nil {
 		return i, ok
 	}
-	rules := t.objects[i].Rules
-	return i, rules == nil || rules.Write != manifests.WriteNever || rules.Hook != nil
+	return i, !t.objects[i].NeverWritten() || t.objects[i].IsHook()
 }
 
 // generated reports whether a live object was created from a rendered one with a generateName.
@@ -161,12 +160,7 @@ func (t *target) assessment(o manifests.Object, live *unstructured.Unstructured)
 		Simulated:         t.Simulated,
 		StatusSubresource: t.kinds.HasStatus,
 		WaitsForConsumer:  t.classes.WaitsForConsumer,
-		Check: func(manifests.ID) *manifests.HealthCheck {
-			if o.Rules == nil {
-				return nil
-			}
-			return o.Rules.Health
-		},
+		Check:             func(manifests.ID) *manifests.HealthCheck { return o.EffectiveRules().Health },
 	})
 }
 

@@ -204,7 +204,7 @@ func Verify(ctx context.Context, objects []manifests.Object, o Options) (*Report
 	if err != nil {
 		return nil, fmt.Errorf("wait until the cluster is stable: %w", err)
 	}
-	report, err = verifyOnce(ctx, newVerifier(objects, o, client))
+	report, err = verifyOnce(ctx, watch.target)
 	if err != nil {
 		return nil, err
 	}
@@ -216,7 +216,9 @@ func Verify(ctx context.Context, objects []manifests.Object, o Options) (*Report
 	return report, nil
 }
 
-func verifyOnce(ctx context.Context, v *verifier) (*Report, error) {
+// verifyOnce compares with a new verifier, because the kinds of the cluster may have changed.
+func verifyOnce(ctx context.Context, t *target) (*Report, error) {
+	v := newVerifier(t.objects, t.Options, t.client)
 	if err := v.run(klog.NewContext(ctx, v.Log.V(1))); err != nil {
 		return nil, fmt.Errorf("verify the cluster: %w", err)
 	}
