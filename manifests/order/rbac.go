@@ -37,26 +37,13 @@ func permissions(s *set, g *draft) {
 // aggregation makes an aggregated ClusterRole wait for the roles that it selects.
 func aggregation(s *set, g *draft) {
 	roles := s.OfKind(index.ClusterRole)
-	type label struct{ key, value string }
-	byLabel := map[label][]*index.Item{}
-	for _, role := range roles {
-		for k, v := range role.Labels {
-			byLabel[label{k, v}] = append(byLabel[label{k, v}], role)
-		}
-	}
 	for _, role := range roles {
 		for _, raw := range nested.Maps(role.Raw, "aggregationRule", "clusterRoleSelectors") {
 			selector, ok := manifests.ParseSelector(raw)
 			if !ok || selector.Empty() {
 				continue
 			}
-			candidates := roles
-			for k, v := range nested.StringMap(raw, "matchLabels") {
-				if with := byLabel[label{k, v}]; len(with) < len(candidates) {
-					candidates = with
-				}
-			}
-			for _, c := range candidates {
+			for _, c := range roles {
 				if selector.Matches(labels.Set(c.Labels)) {
 					g.prefer(role.At, c.At, Applied, reference, "aggregated role")
 				}
