@@ -76,15 +76,6 @@ func levels(nodes, objects int, links []link) []int {
 
 // connect sets the needs of each node, with one edge for each dependency.
 func connect(g *Graph, links []link, final []int) {
-	needs := make([]int, len(final))
-	for _, l := range links {
-		needs[final[l.to]]++
-	}
-	for n := range g.Nodes {
-		if needs[n] > 0 {
-			g.Nodes[n].Needs = make([]Edge, 0, needs[n])
-		}
-	}
 	for _, l := range links {
 		n := &g.Nodes[final[l.to]]
 		n.Needs = append(n.Needs, Edge{From: final[l.from], Gate: l.gate, Kind: l.kind, Reason: l.reason})

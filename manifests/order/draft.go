@@ -99,10 +99,10 @@ func (g *draft) join(to, from []int, gate Gate, st strength, description, reason
 	j := joined{middle: g.barrier(description), to: to, from: from, gate: gate, strength: st, description: description, reason: reason}
 	g.joins = append(g.joins, j)
 	for _, f := range from {
-		g.soft = append(g.soft, link{from: f, to: j.middle, gate: gate, kind: Inferred, reason: "one of them", strength: st})
+		g.prefer(j.middle, f, gate, st, "one of them")
 	}
 	for _, t := range to {
-		g.soft = append(g.soft, link{from: j.middle, to: t, gate: Ready, kind: Inferred, reason: reason, strength: st})
+		g.prefer(t, j.middle, Ready, st, reason)
 	}
 }
 

@@ -17,15 +17,13 @@ func hard(s *set, g *draft) {
 }
 
 func definedBy(s *set, g *draft, i int, gk schema.GroupKind) {
-	if d, ok := s.Definition(gk); ok && d.Generated {
+	api := s.Aggregated[s.Items[i].GVK.GroupVersion()]
+	switch d, defined := s.Definition(gk); {
+	case defined && d.Generated:
 		g.need(i, d.By.At, Ready, Hard, "CRD created by an operator")
-		return
-	}
-	if d, ok := s.Definition(gk); ok && d.By.At != i {
+	case defined && d.By.At != i:
 		g.need(i, d.By.At, Served, Hard, "CRD")
-		return
-	}
-	if api := s.Aggregated[s.Items[i].GVK.GroupVersion()]; api != nil && s.Resource(gk) == "" {
+	case api != nil && s.Resource(gk) == "":
 		g.need(i, api.At, Ready, Hard, "aggregated API")
 	}
 }

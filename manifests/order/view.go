@@ -114,8 +114,7 @@ func (g *Graph) after(i int) []NeedView {
 		if from := g.Nodes[e.From]; from.Virtual() {
 			n.Barrier = from.Barrier
 		} else {
-			id := from.Object.ID()
-			n.Object = &id
+			n.Object = new(from.Object.ID())
 		}
 		out = append(out, n)
 	}

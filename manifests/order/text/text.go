@@ -169,15 +169,15 @@ func (p *printer) needs(needs []order.NeedView, waiting int) {
 	if waiting > 1 {
 		word = "each after"
 	}
-	rows := p.rows(needs)
+	rows := rowsOf(needs)
 	width := columnWidth(rows, func(r [2]string) string { return r[0] })
 	for _, r := range rows {
 		p.line("    %s %-*s  %s", word, width, r[0], r[1])
 	}
 }
 
-// rows returns the dependencies and reasons. The gate is in parentheses after the reason.
-func (p *printer) rows(needs []order.NeedView) [][2]string {
+// rowsOf returns the dependencies and reasons. The gate is in parentheses after the reason.
+func rowsOf(needs []order.NeedView) [][2]string {
 	rows := make([][2]string, 0, len(needs))
 	for len(needs) > 0 {
 		n := needs[0]
