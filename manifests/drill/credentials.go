@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/labels"
-
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
@@ -92,7 +90,7 @@ func (a *cloudAccess) credentials(w *workload) string {
 		}
 	}
 	for _, key := range identities {
-		if labels.Set(w.annotations).Has(key) || labels.Set(w.podLabels).Has(key) {
+		if w.annotations.Has(key) || w.podLabels.Has(key) {
 			return fmt.Sprintf("has a cloud identity through %s of its pods", key)
 		}
 	}

@@ -54,6 +54,12 @@ func (d *draft) edit(i int) map[string]any {
 	return d.objects[i].Object
 }
 
+// editPod is like edit for the spec of a workload's pods.
+func (d *draft) editPod(w *workload) map[string]any {
+	d.edit(w.at)
+	return workloadOf(d.objects[w.at], w.at).pod
+}
+
 func (d *draft) record(i int, rule, change, why string) {
 	o := d.objects[i]
 	d.changes[i] = append(d.changes[i], Change{Object: o.ID(), Origin: o.Origin.String(), Rule: rule, Change: change, Why: why})

@@ -27,9 +27,7 @@ func (t *triage) withoutNodePools() {
 		if w.treatment == stopped || w.id.Kind == "DaemonSet" || t.o.Keeps(w.id) && !t.o.OtherNodes {
 			continue
 		}
-		t.edit(w.at)
-		w.pod = workloadOf(t.objects[w.at], w.at).pod
-		if removed := unselect(w.pod, missing); len(removed) > 0 {
+		if removed := unselect(t.editPod(w), missing); len(removed) > 0 {
 			t.record(w.at, NodesRule, "does not require the node label "+strings.Join(removed, ", "), why)
 		}
 	}

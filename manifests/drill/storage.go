@@ -153,9 +153,7 @@ func (s *storage) mounts(w *workload) {
 		}
 	}
 	if len(kinds) > 0 {
-		s.edit(w.at)
-		w.pod = workloadOf(s.objects[w.at], w.at).pod
-		for _, v := range nested.Maps(w.pod, "volumes") {
+		for _, v := range nested.Maps(s.editPod(w), "volumes") {
 			if kind := inPod(v); kind != "" {
 				delete(v, kind)
 				v["emptyDir"] = map[string]any{}
@@ -172,7 +170,7 @@ func (s *storage) claims(w *workload) {
 		return
 	}
 	claims := nested.Maps(s.edit(w.at), "spec", "volumeClaimTemplates")
-	for _, v := range nested.Maps(workloadOf(s.objects[w.at], w.at).pod, "volumes") {
+	for _, v := range nested.Maps(s.editPod(w), "volumes") {
 		claims = append(claims, nested.Map(v, "ephemeral", "volumeClaimTemplate"))
 	}
 	freed := false

@@ -24,8 +24,8 @@ type workload struct {
 	at int
 	id manifests.ID
 	// labels belong to the object, podLabels to its pods.
-	labels, podLabels map[string]string
-	annotations       map[string]string
+	labels, podLabels labels.Set
+	annotations       labels.Set
 	pod               map[string]any
 	treatment         treatment
 	product           *kinds.Controller
@@ -34,19 +34,22 @@ type workload struct {
 // workloadOf returns the workload of an object, or nil if it creates no pods. Custom resources
 // with a pod template are also workloads.
 func workloadOf(o manifests.Object, at int) *workload {
-	id := o.ID()
-	where, known := workloads.Path(id.GroupKind())
+	where, known := workloads.Path(o.GroupKind())
 	if !known {
 		where = []string{"spec", "template"}
 	}
 	template := nested.Map(o.Object, where...)
-	pod := nested.Map(template, "spec")
-	if !known && len(nested.Maps(pod, "containers")) == 0 {
+	if !known && len(nested.Maps(template, "spec", "containers")) == 0 {
 		return nil
 	}
+	return newWorkload(o, at, template)
+}
+
+// newWorkload returns the workload for a pod template of an object.
+func newWorkload(o manifests.Object, at int, template map[string]any) *workload {
 	return &workload{
-		at: at, id: id, labels: o.GetLabels(), podLabels: nested.StringMap(template, "metadata", "labels"),
-		annotations: nested.StringMap(template, "metadata", "annotations"), pod: pod,
+		at: at, id: o.ID(), labels: o.GetLabels(), podLabels: nested.StringMap(template, "metadata", "labels"),
+		annotations: nested.StringMap(template, "metadata", "annotations"), pod: nested.Map(template, "spec"),
 	}
 }
 
@@ -144,14 +147,13 @@ func (t *triage) judge(w *workload) {
 	case p.Drill == kinds.Stop && slices.ContainsFunc(t.o.Restores, p.Handles.Match):
 		t.record(w.at, "Data", "runs", "it restores the data")
 	case p.Drill == kinds.Stop:
-		t.neutralize(w, ScaleToZero, "KnownController", fmt.Sprintf("%s: %s", p.Name, p.Why))
-		t.stoppedControllers[p.Name] = p
+		t.neutralize(w, ScaleToZero, "KnownController", p.Name+": "+p.Why)
 	case p.Drill == kinds.RemoveCredentials:
 		w.treatment = disarmed
-		t.record(w.at, "KnownController", "runs without cloud credentials", fmt.Sprintf("%s: %s", p.Name, p.Why))
+		t.record(w.at, "KnownController", "runs without cloud credentials", p.Name+": "+p.Why)
 	default:
 		w.treatment = serves
-		t.record(w.at, "KnownController", "runs unchanged", fmt.Sprintf("%s: %s", p.Name, p.Why))
+		t.record(w.at, "KnownController", "runs unchanged", p.Name+": "+p.Why)
 	}
 }
 
@@ -208,7 +210,7 @@ func (t *triage) neutralize(w *workload, action Action, rule, why string) {
 	case action == Suspend:
 		t.refuse(w.at, "has no spec.suspend, so it does not support action: Suspend in spec.drill.overrides of the plan",
 			"use action: ScaleToZero or Omit")
-	case known || nested.Map(t.objects[w.at].Object, "spec")["replicas"] != nil:
+	case t.stops(w) == ScaleToZero:
 		t.scaleToZero(w, rule, why)
 	case rule == byPlan:
 		t.refuse(w.at, "has no spec.replicas, so it does not support action: ScaleToZero in spec.drill.overrides of the plan",
@@ -278,9 +280,7 @@ const (
 
 // disarm removes credentials from the environment of a workload's containers.
 func (t *triage) disarm(w *workload) {
-	t.edit(w.at)
-	pod := workloadOf(t.objects[w.at], w.at).pod
-	for _, c := range workloads.Containers(pod) {
+	for _, c := range workloads.Containers(t.editPod(w)) {
 		all, _ := c["env"].([]any)
 		kept := slices.DeleteFunc(slices.Clone(all), func(e any) bool {
 			entry, _ := e.(map[string]any)
@@ -339,13 +339,7 @@ func (t *triage) armed(i int, unknown bool) string {
 		return "could write to the store in " + field + " with its credentials"
 	}
 	for _, template := range workloads.Templates(o.Unstructured) {
-		w := &workload{
-			at:          i,
-			id:          o.ID(),
-			podLabels:   nested.StringMap(template, "metadata", "labels"),
-			annotations: nested.StringMap(template, "metadata", "annotations"),
-			pod:         nested.Map(template, "spec"),
-		}
+		w := newWorkload(o, i, template)
 		if why := t.access.credentials(w); why != "" {
 			return why
 		}
@@ -371,7 +365,7 @@ func (t *triage) deadServices() map[manifests.ID]string {
 		by, alive := "", false
 		for _, w := range t.inNamespace[id.Namespace] {
 			switch {
-			case w.id.Kind == "CronJob" || w.id.Kind == "Job" || !labels.ValidatedSetSelector(selector).Matches(labels.Set(w.podLabels)):
+			case w.id.Kind == "CronJob" || w.id.Kind == "Job" || !labels.ValidatedSetSelector(selector).Matches(w.podLabels):
 			case w.treatment == stopped:
 				by = w.id.String()
 			default:
@@ -422,15 +416,12 @@ func (t *triage) unanswered() {
 }
 
 func (t *triage) unansweredBy(i int, gk schema.GroupKind, name string) {
-	defined := t.given.HasCRD(gk)
 	switch {
 	case !t.stoppedControllers[name].Handles.Match(gk) || t.gone[i]:
-	case !defined:
+	case !t.given.HasCRD(gk):
 		t.omit(i, "KnownController", name+" defines its kind and is stopped")
-	default:
-		if r := t.objects[i].Rules; r == nil || !r.HealthIgnored {
-			t.rules(i).HealthIgnored = true
-			t.record(i, "KnownController", "is not checked for health", "its controller is stopped: "+name)
-		}
+	case !t.objects[i].EffectiveRules().HealthIgnored:
+		t.rules(i).HealthIgnored = true
+		t.record(i, "KnownController", "is not checked for health", "its controller is stopped: "+name)
 	}
 }
