@@ -72,15 +72,11 @@ func byCEL(u *unstructured.Unstructured, env Environment, c *manifests.HealthChe
 	why := checkMessage(gk, conditionOf(u, "Ready").Why())
 	for _, question := range []struct {
 		text string
-		yes  func() Assessment
+		yes  Assessment
 	}{
-		{c.InProgress, func() Assessment {
-			return progressing("health check%s: in progress%s", from(c), why)
-		}},
-		{c.Failed, func() Assessment {
-			return env.settling(u, failed("health check%s: failed%s", from(c), why))
-		}},
-		{c.Current, func() Assessment { return healthy("") }},
+		{c.InProgress, progressing("health check%s: in progress%s", from(c), why)},
+		{c.Failed, env.settling(u, failed("health check%s: failed%s", from(c), why))},
+		{c.Current, healthy("")},
 	} {
 		if question.text == "" {
 			continue
@@ -90,7 +86,7 @@ func byCEL(u *unstructured.Unstructured, env Environment, c *manifests.HealthChe
 			return Assessment{}, err
 		}
 		if yes {
-			return question.yes(), nil
+			return question.yes, nil
 		}
 	}
 	return progressing("health check%s: not current yet%s", from(c), why), nil

@@ -49,7 +49,7 @@ func checked(u *unstructured.Unstructured, env Environment, c *manifests.HealthC
 	if err == nil {
 		return a
 	}
-	if invalid := (*invalidCheckError)(nil); errors.As(err, &invalid) {
+	if errors.As(err, new(*invalidCheckError)) {
 		return failed("health check%s is not valid: %v", from(c), err)
 	}
 	return progressing("health check%s could not be evaluated%s", from(c), checkMessage(gk, err.Error()))

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -42,9 +43,7 @@ func claim(u *unstructured.Unstructured, env Environment) Assessment {
 	case "Lost":
 		return failed("the claim lost its volume %q", nested.String(u.Object, "spec", "volumeName"))
 	default:
-		if phase == "" {
-			phase = "new"
-		}
+		phase = cmp.Or(phase, "new")
 		class, _ := builtin.ClaimClass(u.Object)
 		node, taken := u.GetAnnotations()[selectedNode]
 		switch {
@@ -58,10 +57,7 @@ func claim(u *unstructured.Unstructured, env Environment) Assessment {
 }
 
 func service(u *unstructured.Unstructured, _ Environment) Assessment {
-	if nested.String(u.Object, "spec", "type") != "LoadBalancer" {
-		return healthy("")
-	}
-	if !hasAddress(u) {
+	if nested.String(u.Object, "spec", "type") == "LoadBalancer" && !hasAddress(u) {
 		return progressing("the load balancer has no address yet")
 	}
 	return healthy("")

@@ -120,5 +120,5 @@ func unreported(u *unstructured.Unstructured, env Environment) Assessment {
 	case h != nil && h.NeedsNoStatus:
 		return healthy("")
 	}
-	return env.settling(u, notReported())
+	return env.settling(u, Assessment{Status: NotReported, Message: "no controller has reported its status"})
 }

@@ -30,10 +30,6 @@ func notProvable(format string, args ...any) Assessment {
 	return Assessment{Status: NotProvable, Message: fmt.Sprintf(format, args...)}
 }
 
-func notReported() Assessment {
-	return Assessment{Status: NotReported, Message: "no controller has reported its status"}
-}
-
 // bounded returns the message on one line, shortened to maxMessage.
 func bounded(s string) string {
 	return words.Line(s, maxMessage)

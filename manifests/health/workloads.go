@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -109,10 +110,7 @@ func pod(u *unstructured.Unstructured, _ Environment) Assessment {
 	if c := conditionOf(u, "PodScheduled"); c.Status == "False" {
 		return progressing("not scheduled%s", because(c.Why()))
 	}
-	if phase == "" {
-		phase = "new"
-	}
-	return progressing("the pod is %s, not ready%s", phase, because(conditionOf(u, "Ready").Message))
+	return progressing("the pod is %s, not ready%s", cmp.Or(phase, "new"), because(conditionOf(u, "Ready").Message))
 }
 
 func because(parts ...string) string {
