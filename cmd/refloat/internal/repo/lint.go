@@ -133,10 +133,12 @@ func (o *lintOptions) run(ctx context.Context, env cli.Env) (err error) {
 	var clusters []*try.Cluster
 	var warnings []string
 	var view lintView
-	for _, o.plan = range plans {
-		snapshot, checked, err := o.check(ctx, env)
+	for _, plan := range plans {
+		one := *o // check keeps what it reads from a plan in its options
+		one.plan = plan
+		snapshot, checked, err := one.check(ctx, env)
 		if err != nil && len(plans) > 1 {
-			return fmt.Errorf("plan %s: %w", o.plan.Name, err)
+			return fmt.Errorf("plan %s: %w", plan.Name, err)
 		} else if err != nil {
 			return err
 		}
