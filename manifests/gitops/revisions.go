@@ -19,7 +19,7 @@ import (
 // not move, so they are fetched. Branches are rendered from the pinned commit like everything else.
 // Otherwise a run would read several branch tips, and no single commit would describe its result.
 // Branches that a hydrator writes are fetched, because their content differs from the rebuilt
-// branch.
+// branch. With Options.Assume, so are those that the pinned commit cannot stand for.
 func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) (argocd.Tree, error) {
 	own := r.options.Sources.Own.URL
 	if r.options.sources == nil || own == "" || r.tool.snapshot.Commit == "" {
@@ -31,10 +31,13 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 	}
 	asked := fixed(q.Revision)
 	if q.Hydrated {
-		asked = []source.GitRequest{{Branch: q.Revision}}
+		asked = nil
 	}
-	if q.Hydrated && r.options.Assume { // a clone has the branches that were never checked out only under this name
-		asked = append(asked, source.GitRequest{Name: "refs/remotes/origin/" + q.Revision})
+	if q.Hydrated || r.options.Assume && r.unlike(q) {
+		asked = append(asked, source.GitRequest{Branch: q.Revision})
+		if r.options.Assume { // a clone has the branches that were never checked out only under this name
+			asked = append(asked, source.GitRequest{Name: "refs/remotes/origin/" + q.Revision})
+		}
 	}
 	for _, request := range asked {
 		request.URL, request.Tags = own, tagsOf(q)
@@ -54,13 +57,17 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 	return r.standIn(q)
 }
 
-// standIn returns the rendered commit in place of another revision. A partial rendering skips the top directory of
-// another branch: such a branch holds the rendered manifests of one environment, and is unlike this commit. With
-// Options.Assume, it also skips a directory that only the other revision may have.
-func (r *argoRenderer) standIn(q argocd.TreeRequest) (argocd.Tree, error) {
+// unlike reports whether the rendered commit cannot stand for another branch. The top directory of such a branch holds the
+// rendered manifests of one environment. With Options.Assume, the branch may also have a directory that the commit lacks.
+func (r *argoRenderer) unlike(q argocd.TreeRequest) bool {
 	_, absent := fs.Stat(r.tool.snapshot.FS, cmp.Or(q.Dir, "."))
-	unlike := q.Dir == "." && !source.IsVersion(q.Revision) || absent != nil && r.options.Assume
-	if r.options.Mode.skips() && unlike && !source.IsMainBranch(q.Revision) {
+	differs := q.Dir == "." && !source.IsVersion(q.Revision) || absent != nil && r.options.Assume
+	return differs && !source.IsMainBranch(q.Revision)
+}
+
+// standIn returns the rendered commit in place of another revision. A partial rendering skips one that is unlike it.
+func (r *argoRenderer) standIn(q argocd.TreeRequest) (argocd.Tree, error) {
+	if r.options.Mode.skips() && r.unlike(q) {
 		return argocd.Tree{}, fmt.Errorf("%w: revision %s of this repository is %w",
 			argocd.ErrUnavailable, shortened(q.Revision), manifests.OtherBranch)
 	}
