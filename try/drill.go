@@ -113,7 +113,7 @@ func (d *drillRun) phase(ctx context.Context, name v1beta1.Phase, do step) {
 func (d *drillRun) render(ctx context.Context) (message string, err error) {
 	o := engine.Options{
 		Partial: true, Offline: d.options.Offline, AllowRemoteBases: d.options.AllowRemoteBases,
-		ChartCacheDir: d.options.Sources.ChartCacheDir, Assume: d.options.Assume,
+		ChartCacheDir: d.options.Sources.ChartCacheDir, Assume: true,
 	}
 	if d.trial.base != nil {
 		o.Trusted = append([]string{}, d.trial.Trusted...) // nil would trust every source

@@ -94,7 +94,7 @@ type Drill struct {
 // Linted returns the result before a drill. base has the findings of the base commit; it can be nil.
 // gaps are those that the findings do not show.
 func Linted(paths []string, found, base *lint.Report, gaps ...string) *Cluster {
-	c := &Cluster{Paths: paths, Verdict: Probably, Gaps: slices.Clip(gaps), Report: found}
+	c := &Cluster{Paths: paths, Verdict: Probably, Gaps: slices.Concat(gaps, found.Gaps()), Report: found}
 	if found.Worst(lint.Error) {
 		c.Verdict = No
 	}
@@ -104,17 +104,10 @@ func Linted(paths []string, found, base *lint.Report, gaps ...string) *Cluster {
 	if c.keyless() {
 		c.Gaps = append(c.Gaps, "encrypted values were not checked without their key")
 	}
-	var needed []string
 	for _, f := range found.Findings {
-		if f.Decisive && !f.Excusable && c.Verdict != No {
-			needed = append(needed, f.Subject)
-		}
 		if f.Unchecked() || f.Rule == "empty-root" || f.Rule == "invalid-manifest" {
 			c.unfinished = append(c.unfinished, f.Origin.File)
 		}
-	}
-	if len(needed) > 0 {
-		c.Gaps = append(c.Gaps, "pods may not start without "+some(text.Distinct(needed)))
 	}
 	c.unfinished, c.unread, c.Report = slices.Compact(c.unfinished), slices.Concat(found.Findings, found.Ignored), new(*found)
 	if base != nil {

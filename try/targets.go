@@ -137,8 +137,9 @@ func (t *Trial) assume() {
 	if t.Rendered { // Helm and its wrappers create the namespaces of their releases
 		a.Namespaces = []string{"*"}
 	}
+	readme, _ := fs.ReadFile(t.current.FS, "README.md") // it is optional
+	a.Readme = strings.ToLower(string(readme))
 	t.Linter.Assume, t.Linter.Ignore, t.Options.DetectOpenShift = &a.Assumptions, t.config.Ignore, true
-	t.Options.Assume = true
 	for _, s := range a.Secrets {
 		namespace, name, _ := strings.Cut(s, "/")
 		secret := manifests.ID{Kind: "Secret", Namespace: namespace, Name: name}

@@ -5,7 +5,6 @@ package kinds
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -273,14 +272,7 @@ type Platform struct {
 	Namespaces     []string `json:"namespaces"`
 	StorageClasses []string `json:"storageClasses"`
 	IngressClasses []string `json:"ingressClasses"`
-}
-
-// PlatformWith returns the name of the first platform that has a name in one of its lists; "" if there is none.
-func PlatformWith(list func(Platform) []string, name string) string {
-	for _, p := range Collect(func(p *Product) []Platform { return p.Platforms }) {
-		if slices.Contains(list(p), name) {
-			return p.Name
-		}
-	}
-	return ""
+	// Words name it in a README, and Rivals name platforms that lack its classes. They are in lower case.
+	Words  []string `json:"words"`
+	Rivals []string `json:"rivals"`
 }

@@ -1,7 +1,6 @@
 package order
 
 import (
-	"path"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -88,18 +87,13 @@ func (s *set) basicNamespaces(engine []*index.Workload) map[string]bool {
 
 // admittedBy returns the objects of the kinds that a policy names, and for pods their workloads. It ignores selectors.
 func (s *set) admittedBy(policy *index.Item) (matched []int) {
-	names := map[string]bool{}
-	for _, at := range policy.Facts().Admits {
-		for _, name := range at.Strings(policy.Raw) {
-			names[path.Base(name)] = true // as in apps/v1/Deployment
-		}
-	}
+	names := policy.AdmittedKinds()
 	for _, it := range s.Items {
-		if names["*"] || names[it.ID.Kind] || names[s.Resource(it.ID.GroupKind())] {
+		if text.Overlap(names, []string{"*", it.ID.Kind, s.Resource(it.ID.GroupKind())}) {
 			matched = append(matched, it.At)
 		}
 	}
-	if names["Pod"] || names["pods"] {
+	if text.Overlap(names, []string{"Pod", "pods"}) {
 		matched = append(matched, podPositions(s.Workloads)...)
 	}
 	return slices.DeleteFunc(text.Distinct(matched), func(i int) bool {

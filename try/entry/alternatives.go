@@ -42,7 +42,21 @@ func (s *scanner) clusters(entries []*entry, dir string) (clusters []Cluster) {
 		}
 		group := slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool { return !Within(name, cmp.Or(e.label, name)) })
 		if slices.ContainsFunc(group, func(e *entry) bool { return e.uses(dir) }) {
-			clusters = append(clusters, s.cluster(name, group))
+			c := s.cluster(name, group)
+			c.Stages = s.stages(group)
+			clusters = append(clusters, c)
+		}
+	}
+	return clusters
+}
+
+// stages returns Cluster.Stages.
+func (s *scanner) stages(group []*entry) (clusters []Cluster) {
+	for _, same := range text.Group(group, stageOf) {
+		name := stageOf(same[0])
+		ofOther := func(e *entry) bool { return stageOf(e) != "" && stageOf(e) != name }
+		if name != "" && slices.ContainsFunc(same, func(e *entry) bool { return e.leads }) {
+			clusters = append(clusters, s.cluster(name, slices.DeleteFunc(slices.Clone(group), ofOther)))
 		}
 	}
 	return clusters

@@ -78,8 +78,8 @@ func (s *scanner) sources(p *part, value any) {
 		if s.isTop(v) {
 			p.deploys = append(p.deploys, s.top(nested.Bool(v, "directory", "recurse")))
 		}
-		if exclude := nested.String(v, "directory", "exclude"); exclude != "" {
-			p.excludes[pattern(nested.String(v, "path"))] = exclude
+		if dir := pattern(nested.String(v, "path")); v["repoURL"] != nil {
+			p.directories[dir] = append(p.directories[dir], nested.Map(v, "directory"))
 		}
 		if url := nested.String(v, "repoURL"); url != "" && v["chart"] == nil {
 			s.repositories.add(url, nested.String(v, "path"))

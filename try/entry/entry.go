@@ -47,6 +47,8 @@ type Cluster struct {
 	Guessed []string
 	// Beside are the files that count only because they are beside a root, or in a directory such as bootstrap.
 	Beside []string
+	// Stages has one cluster for each environment that its roots name. They are alternatives only if they deploy the same object.
+	Stages []Cluster
 }
 
 // Unread is a file of another tool.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
@@ -54,7 +55,7 @@ func newGraph(parts []*part) graph {
 		g.next[p] = slices.Clone(g.includes[p])
 		for _, pattern := range text.Distinct(p.deploys) {
 			for _, to := range g.at(pattern) {
-				if exclude := p.excludes[pattern]; exclude == "" || !argocd.Excludes(exclude, strings.TrimPrefix(to.path, pattern+"/")) {
+				if p.selects(pattern, to) {
 					g.next[p] = append(g.next[p], to)
 					g.named[to] = g.named[to] || !strings.Contains(pattern, "*")
 				} else {
@@ -64,6 +65,17 @@ func newGraph(parts []*part) graph {
 		}
 	}
 	return g
+}
+
+// selects reports whether the options of a source with this pattern let Argo CD read another part.
+func (p *part) selects(pattern string, to *part) bool {
+	file := strings.TrimPrefix(to.path, pattern+"/")
+	reads := func(directory map[string]any) bool {
+		include, exclude := nested.String(directory, "include"), nested.String(directory, "exclude")
+		unknown := strings.Contains(pattern, "*") || variable.MatchString(include)
+		return (include == "" || unknown || argocd.Matches(include, file)) && !argocd.Matches(exclude, file)
+	}
+	return p.directories[pattern] == nil || slices.ContainsFunc(p.directories[pattern], reads)
 }
 
 // at returns the parts that a pattern means.

@@ -45,8 +45,8 @@ type part struct {
 	inner bool
 	// includes has the paths that a kustomization lists. deploys has the patterns of those that definitions name.
 	includes, deploys []string
-	// excludes has directory.exclude of Argo CD for some of deploys.
-	excludes map[string]string
+	// directories has the field directory of each source of Argo CD, by its entry in deploys.
+	directories map[string][]map[string]any
 	// defines is true if it has definitions of Flux or Argo CD. syncs has the patterns of its Kustomizations.
 	defines bool
 	syncs   []string
@@ -260,7 +260,7 @@ func (s *scanner) file(name string, data []byte, inner bool) {
 		s.unread, s.foreign = append(s.unread, Unread{File: name}), append(s.foreign, name)
 		return
 	}
-	p := &part{path: name, inner: inner, excludes: map[string]string{}}
+	p := &part{path: name, inner: inner, directories: map[string][]map[string]any{}}
 	p.defines = !valid && ofApplication.Match(data) // a root with a syntax error is still a root
 	for _, d := range all {
 		gk := kindOf(d)

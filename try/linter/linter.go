@@ -41,7 +41,7 @@ type Linter struct {
 	ClusterFaults []manifests.Problem
 	// Unread are the faults for files that were not rendered, and may have objects of the cluster.
 	Unread []manifests.Problem
-	// Ignore and Assume are as in lint.Input.
+	// Ignore and Assume are as in lint.Input. Assume also sets gitops.Options.Assume.
 	Ignore []lint.Ignore
 	Assume *lint.Assumptions
 }
@@ -62,6 +62,7 @@ type Result struct {
 // Check renders the paths and applies the rules.
 func (l Linter) Check(ctx context.Context, snapshot *git.Snapshot, paths []string, options gitops.Options) (Result, error) {
 	var out Result
+	options.Assume = l.Assume != nil
 	in, err := out.input(ctx, snapshot, paths, options)
 	if err != nil {
 		return Result{}, err
@@ -152,12 +153,14 @@ func (r *Result) input(ctx context.Context, snapshot *git.Snapshot, paths []stri
 	}
 	in.Given, in.Empty = o.BootstrapSecrets, rendered.Empty
 	for _, s := range rendered.Skipped {
-		switch {
-		case s.Unchecked():
+		if s.Unchecked() {
 			in.Unread = append(in.Unread, s)
-		case o.Assume && slices.Contains(rendered.Elsewhere, s.Subject): // that cluster is checked too, or a gap names it
+			continue
+		}
+		if o.Assume { // it is suspended, or for another cluster
 			in.Idle = append(in.Idle, s.Object)
-		default:
+		}
+		if !o.Assume || !slices.Contains(rendered.Elsewhere, s.Subject) { // otherwise that cluster is checked too, or a gap names it
 			warnings = append(warnings, Skipped+s.Error())
 		}
 	}

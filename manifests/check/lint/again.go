@@ -28,9 +28,9 @@ func mistakes(c *checker) {
 	for i, it := range c.Items {
 		objects[i] = it.Object
 	}
-	together := map[cause][]*item{}
+	together := groups{}
 	for _, m := range kinds.MistakesIn(objects, c.in.Kept...) {
-		f := cause{rule: m.Rule, message: "{} " + m.Message, fix: m.Fix, limit: m.Limit}
+		f := finding{rule: m.Rule, scope: m.Message, message: "{each} " + m.Message, fix: m.Fix, limit: m.Limit}
 		switch {
 		case m.UnlessRestored && c.in.Restored, m.Rule == kinds.TrustsOldCluster && c.in.KeepsKeys:
 			continue
@@ -40,12 +40,12 @@ func mistakes(c *checker) {
 			f.severity = unlessPlanned(c)
 		}
 		if m.Rule != kinds.TrustsOldCluster && m.Rule != kinds.RateLimited { // those have one cause and one fix
-			f.of = m.ID
+			f.scope += m.ID.String()
 		}
 		f.subject = fmt.Sprint("mistake ", m.Index+1)
-		together[f] = append(together[f], c.Get(m.ID))
+		together.add(c.Get(m.ID), f)
 	}
-	c.reportCauses(together)
+	together.report(c)
 }
 
 // generatedFields reports the fields that a chart renders differently each time. Only those of Secrets are likely to
@@ -86,7 +86,7 @@ func oldUIDs(c *checker) {
 // cluster, so only refloat check is sure. Those in the objects of Argo CD nearly always are.
 func oldAddresses(c *checker) {
 	known := kinds.Collect(func(p *kinds.Product) []kinds.Address { return p.ClusterAddresses })
-	together := map[cause][]*item{}
+	together := groups{}
 	for _, it := range c.Items {
 		if it.Is(index.CRD) || it.ID.Group == index.Application.Group || it.Labels["argocd.argoproj.io/secret-type"] != "" {
 			continue
@@ -94,13 +94,12 @@ func oldAddresses(c *checker) {
 		manifests.EachText(it.Unstructured, func(field func() string, text string) {
 			for _, a := range known {
 				if strings.Contains(text, a.Domain) && a.Pattern.MatchString(text) {
-					f := cause{rule: namesOldCluster, severity: unlessPlanned(c), subject: a.Is,
-						message: fmt.Sprintf("{} has %s in %s, and each new cluster gets another", a.Is, field()),
-						fix:     "If it is that of this cluster, remove it, and let the program look it up."}
-					together[f] = append(together[f], it)
+					together.add(it, finding{rule: namesOldCluster, severity: unlessPlanned(c), subject: a.Is, scope: field(),
+						message: fmt.Sprintf("{each} has %s in %s, and each new cluster gets another", a.Is, field()),
+						fix:     "If it is that of this cluster, remove it, and let the program look it up."})
 				}
 			}
 		})
 	}
-	c.reportCauses(together)
+	together.report(c)
 }

@@ -22,6 +22,8 @@ type Assumptions struct {
 	// Namespaces has "*" if the tool that rendered the manifests creates them all.
 	Namespaces     []string `json:"namespaces,omitempty"`
 	StorageClasses []string `json:"storageClasses,omitempty"`
+	// Readme is that of the repository, in lower case. It often names the distribution.
+	Readme string `json:"-"`
 }
 
 // Need is something that a new cluster must have, and that is outside Git by design.
@@ -46,7 +48,7 @@ func assume(c *checker) (needs []Need) {
 		needs = append(needs, Need{What: "OpenShift"})
 	}
 	own := unlistedSource(c)
-	c.found = slices.DeleteFunc(slices.Clone(c.found), func(f Finding) bool { // groupsOf reads c.found
+	c.found = slices.DeleteFunc(slices.Clone(c.found), func(f Finding) bool { // bringsGroup reads c.found
 		need := cmp.Or(neededKey(c, f), neededSource(c, f, own), neededByTool(c, f), neededFromPlatform(c, f))
 		if need.What != "" && !slices.Contains(needs, need) {
 			needs = append(needs, need)
@@ -183,57 +185,59 @@ func syncsRoot(c *checker, it *item) bool {
 
 // neededFromPlatform covers what clouds and distributions install, and what the user has named.
 func neededFromPlatform(c *checker, f Finding) Need {
-	id, platform := f.Missing, ""
-	switch f.Rule {
-	case "default-storage-class":
+	id, a := f.Missing, c.in.Assume
+	switch {
+	case f.Rule == "default-storage-class":
 		return Need{What: "a default StorageClass"}
-	case "missing-definition":
-		groups := func(p kinds.Platform) []string { return groupsOf(c, p) }
-		if platform = kinds.PlatformWith(groups, f.Object.Group); platform != "" {
-			return Need{What: "the kinds of " + f.Object.Group + ", which come with " + platform}
-		}
-	case "missing-namespace":
-		if contains(c.in.Assume.Namespaces, id.Name, "*") {
-			return Need{What: id.String(), Object: id}
-		}
-		platform = kinds.PlatformWith(func(p kinds.Platform) []string { return p.Namespaces }, id.Name)
-	case "missing-storage-class":
-		if contains(c.in.Assume.StorageClasses, id.Name) {
-			return Need{What: id.String(), Object: id}
-		}
-		platform = platformOfClass(id.Name)
-	case "missing-ingress-class":
-		platform = platformOfIngress(f)
+	case f.Rule == "missing-namespace" && contains(a.Namespaces, id.Name, "*"),
+		f.Rule == "missing-storage-class" && contains(a.StorageClasses, id.Name):
+		return Need{What: id.String(), Object: id}
 	}
-	if platform == "" {
-		return Need{}
+	for _, p := range platforms(c) {
+		if f.Rule == "missing-definition" && bringsGroup(c, p, f.Object.Group) {
+			return Need{What: "the kinds of " + f.Object.Group + ", which come with " + p.Name}
+		}
+		if bringsObject(p, f) {
+			return object(id, "which comes with "+p.Name)
+		}
 	}
-	return object(id, "which comes with "+platform)
+	return Need{}
 }
 
-// groupsOf returns the API groups that a cluster of these manifests gets from a platform.
-func groupsOf(c *checker, p kinds.Platform) []string {
+// platforms returns those that the cluster may run on.
+func platforms(c *checker) []kinds.Platform {
+	all := kinds.Collect(func(p *kinds.Product) []kinds.Platform { return p.Platforms })
+	return slices.DeleteFunc(all, func(p kinds.Platform) bool { return inReadme(c, p.Rivals) && !inReadme(c, p.Words) })
+}
+
+func inReadme(c *checker, words []string) bool {
+	return c.in.Assume != nil && text.ContainsAny(c.in.Assume.Readme, words...)
+}
+
+// bringsGroup reports whether a cluster of these manifests gets the kinds of an API group from a platform.
+func bringsGroup(c *checker, p kinds.Platform, group string) bool {
+	if !contains(p.AlsoGroups, group) {
+		return contains(p.Groups, group)
+	}
 	sign := func(it *item) bool {
 		return contains(p.Groups, it.ID.Group) ||
 			contains(p.Namespaces, it.ID.Namespace) ||
 			contains(p.IngressClasses, it.Annotations["kubernetes.io/ingress.class"]) ||
 			contains(p.StorageClasses, nested.String(it.Spec, "storageClassName"))
 	}
-	usesIngress := func(f Finding) bool { return platformOfIngress(f) == p.Name }
-	if slices.ContainsFunc(c.Items, sign) || slices.ContainsFunc(c.found, usesIngress) {
-		return slices.Concat(p.Groups, p.AlsoGroups)
-	}
-	return p.Groups
+	needed := func(f Finding) bool { return bringsObject(p, f) }
+	return inReadme(c, p.Words) || slices.ContainsFunc(c.Items, sign) || slices.ContainsFunc(c.found, needed)
 }
 
-// platformOfIngress returns the platform with the IngressClass that a finding misses; "" if an unread chart may have it.
-func platformOfIngress(f Finding) string {
-	if f.Rule != "missing-ingress-class" || f.Excusable {
-		return ""
+// bringsObject reports whether a platform has the object that a finding misses.
+func bringsObject(p kinds.Platform, f Finding) bool {
+	switch f.Rule {
+	case "missing-namespace":
+		return contains(p.Namespaces, f.Missing.Name)
+	case "missing-storage-class":
+		return contains(p.StorageClasses, f.Missing.Name)
+	case "missing-ingress-class": // an unread chart is the likelier source
+		return contains(p.IngressClasses, f.Missing.Name) && !f.Excusable
 	}
-	return kinds.PlatformWith(func(p kinds.Platform) []string { return p.IngressClasses }, f.Missing.Name)
-}
-
-func platformOfClass(name string) string {
-	return kinds.PlatformWith(func(p kinds.Platform) []string { return p.StorageClasses }, name)
+	return false
 }

@@ -34,31 +34,28 @@ func backendOf(c *checker, ref map[string]any) (backend, string) {
 	return b, ""
 }
 
+// report adds a finding about the problem of a backend, with what could remove it.
+func (b backend) report(c *checker, it *item, f finding) {
+	if b.service == nil {
+		f.by = c.brings(b.namespace)
+	} else {
+		f.caveat = mayLabelPods(c, b)
+	}
+	c.report(it, f)
+}
+
 // apiServices finds APIServices without a backend.
 func apiServices(c *checker) {
 	for _, it := range c.OfKind(index.APIService) {
-		ref := nested.Map(it.Spec, "service")
-		if ref == nil {
-			continue
-		}
-		if b, problem := backendOf(c, ref); problem != "" {
-			c.report(it, finding{rule: "apiservice-without-backend", by: mayBringBackend(c, b), caveat: mayLabelPods(c, b),
-				message: fmt.Sprintf("%s is answered through %s", it.ID, problem)})
+		if b, problem := backendOf(c, nested.Map(it.Spec, "service")); problem != "" {
+			b.report(c, it, finding{rule: "apiservice-without-backend", message: "{} is answered through " + problem})
 		}
 	}
-}
-
-// mayBringBackend returns the objects that were not rendered and could contain the missing backend.
-func mayBringBackend(c *checker, b backend) []*item {
-	if b.service != nil {
-		return nil
-	}
-	return c.brings(b.namespace)
 }
 
 // mayLabelPods returns a caveat for a Service that selects no pods if a role beside it allows to change pods; otherwise "".
 func mayLabelPods(c *checker, b backend) string {
-	if b.service == nil || !selectsUnusedLabel(c, b.service) {
+	if !selectsUnusedLabel(c, b.service) {
 		return ""
 	}
 	for _, role := range c.OfKind(index.Role, index.ClusterRole) {
@@ -90,9 +87,9 @@ func conversions(c *checker) {
 			continue
 		}
 		ref := nested.Map(it.Spec, "conversion", "webhook", "clientConfig", "service")
-		if b, problem := backendOf(c, ref); ref != nil && problem != "" {
-			c.report(it, finding{rule: "conversion-without-backend", subject: problem, by: mayBringBackend(c, b), caveat: mayLabelPods(c, b),
-				message: fmt.Sprintf("%s is converted between versions through %s", it.ID, problem)})
+		if b, problem := backendOf(c, ref); problem != "" {
+			b.report(c, it, finding{rule: "conversion-without-backend", subject: problem,
+				message: "{} is converted between versions through " + problem})
 		}
 	}
 }

@@ -15,8 +15,8 @@ import (
 // callee is a backend that the API server calls: a webhook, an aggregated API or a conversion.
 type callee struct {
 	of *item
-	// name is for messages. field and pointer are the place of the caBundle.
-	name, field, pointer string
+	// name is for messages, and field is the place of the caBundle.
+	name, field string
 	// config has the fields service and caBundle.
 	config map[string]any
 	// needed is true if requests fail without an answer.
@@ -51,7 +51,7 @@ func caBundles(c *checker) (fixed []callee) {
 			fixed = append(fixed, to)
 		}
 		for _, d := range dates {
-			d.Pointer = to.pointer
+			d.Pointer = "/" + strings.ReplaceAll(to.field, ".", "/")
 			dated(c, to.of, to.of.ID.String(), d, after, detail)
 		}
 	}
@@ -62,31 +62,29 @@ func callees(c *checker) (all []callee) {
 	for _, it := range c.OfKind(index.MutatingWebhooks, index.ValidatingWebhooks) {
 		for i, w := range nested.Maps(it.Raw, "webhooks") {
 			all = append(all, callee{of: it, name: "webhook " + nested.String(w, "name"), config: nested.Map(w, "clientConfig"),
-				field: fmt.Sprintf("webhooks.%d.clientConfig.caBundle", i), pointer: fmt.Sprintf("/webhooks/%d/clientConfig/caBundle", i),
+				field:  fmt.Sprintf("webhooks.%d.clientConfig.caBundle", i),
 				needed: nested.String(w, "failurePolicy") != "Ignore" && len(nested.Maps(w, "rules")) > 0})
 		}
 	}
 	for _, it := range c.OfKind(index.APIService) {
 		if nested.Map(it.Spec, "service") != nil && !nested.Bool(it.Spec, "insecureSkipTLSVerify") {
 			all = append(all, callee{
-				of:      it,
-				name:    "the API " + it.ID.Name,
-				config:  it.Spec,
-				field:   "spec.caBundle",
-				pointer: "/spec/caBundle",
-				needed:  true,
+				of:     it,
+				name:   "the API " + it.ID.Name,
+				config: it.Spec,
+				field:  "spec.caBundle",
+				needed: true,
 			})
 		}
 	}
 	for _, it := range c.OfKind(index.CRD) {
 		if nested.String(it.Spec, "conversion", "strategy") == "Webhook" {
 			all = append(all, callee{
-				of:      it,
-				name:    "the conversion webhook of " + it.ID.Name,
-				config:  nested.Map(it.Spec, "conversion", "webhook", "clientConfig"),
-				field:   "spec.conversion.webhook.clientConfig.caBundle",
-				pointer: "/spec/conversion/webhook/clientConfig/caBundle",
-				needed:  converted(c, it),
+				of:     it,
+				name:   "the conversion webhook of " + it.ID.Name,
+				config: nested.Map(it.Spec, "conversion", "webhook", "clientConfig"),
+				field:  "spec.conversion.webhook.clientConfig.caBundle",
+				needed: converted(c, it),
 			})
 		}
 	}
@@ -105,7 +103,7 @@ func converted(c *checker, crd *item) bool {
 // write all such objects but replace nothing unless asked, so general rights count only in the namespace of the backend.
 func replaces(c *checker, to callee) (surely, maybe bool) {
 	id := to.of.ID
-	resource := strings.ToLower(id.Kind) + "s"
+	resource := c.Resource(id.GroupKind())
 	near := rolesOf(c, to.backend.namespace)
 	for _, role := range c.OfKind(index.ClusterRole) {
 		for _, r := range role.WriteRules() {

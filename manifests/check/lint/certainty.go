@@ -2,7 +2,6 @@ package lint
 
 import (
 	"encoding/json"
-	"path"
 	"slices"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -30,28 +29,12 @@ func mayChangePods(c *checker, w *workload) string {
 	kindsOfPods := []string{"*", "Pod", "pods", w.ID.Kind, c.Resource(w.ID.GroupKind())}
 	for _, policy := range c.Items {
 		inScope := policy.ID.Namespace == "" || policy.ID.Namespace == w.ID.Namespace
-		if inScope && text.Overlap(mutatedKinds(policy), kindsOfPods) {
+		mutates := slices.ContainsFunc(policy.Facts().Mutations, func(at kinds.Path) bool { return len(at.Maps(policy.Raw)) > 0 })
+		if inScope && mutates && text.Overlap(policy.AdmittedKinds(), kindsOfPods) {
 			return policy.ID.String() + " may change the pods first"
 		}
 	}
 	return ""
-}
-
-// mutatedKinds returns the kinds or resources that a policy admits, if it changes any objects.
-func mutatedKinds(policy *item) (names []string) {
-	admits, mutations := policy.Facts().Admits, policy.Facts().Mutations
-	if policy.ID.Kind == "MutatingAdmissionPolicy" {
-		admits, mutations = []kinds.Path{"spec.matchConstraints.resourceRules.resources"}, []kinds.Path{"spec.mutations"}
-	}
-	if !slices.ContainsFunc(mutations, func(at kinds.Path) bool { return len(at.Maps(policy.Raw)) > 0 }) {
-		return nil
-	}
-	for _, at := range admits {
-		for _, name := range at.Strings(policy.Raw) {
-			names = append(names, path.Base(name)) // as in apps/v1/Deployment
-		}
-	}
-	return names
 }
 
 // claimOf returns Finding.Claim.

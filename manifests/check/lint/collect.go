@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -29,27 +30,17 @@ type finding struct {
 	message  string
 	why      string
 	fix      string
-	// once is true if the cause is the same in all units.
-	once bool
+	// scope takes the place of the unit in groups. It is optional.
+	scope string
 	// missing is the object that does not exist, if that is the problem.
 	missing manifests.ID
 	// by are the objects that were not rendered and could contain the missing object.
 	by []*item
 	// caveat says why the problem is not certain, and so makes a warning of an error. It may be empty.
 	caveat string
-	// decisive and limit are as in Finding.
-	decisive bool
-	limit    *kinds.Limit
-}
-
-// reportCauses adds one finding for each cause. Its message starts with {} and has a verb in the singular.
-func (r *findings) reportCauses(together map[cause][]*item) {
-	for f, items := range together {
-		if items = slices.Compact(items); len(items) > 1 {
-			f.message = "each of " + f.message
-		}
-		r.reportAll(items, finding{rule: f.rule, severity: f.severity, subject: f.subject, message: f.message, fix: f.fix, limit: f.limit})
-	}
+	// gap and limit are as in Finding.
+	gap   string
+	limit *kinds.Limit
 }
 
 // expires records an expiry of an object, unless its annotation suppresses the rule.
@@ -80,18 +71,41 @@ func (r *findings) reportAll(items []*item, f finding) {
 	}
 }
 
-// cause is the same for the objects that share a finding.
-type cause struct {
-	rule, subject, message, fix string
-	severity                    Severity
-	limit                       *kinds.Limit
-	of                          manifests.ID
+// allUnits is the scope of a cause that is the same in all units.
+const allUnits = "*"
+
+// groups collects the items for each rule, subject and unit. The first finding stands for all of them.
+type groups map[string]*group
+
+type group struct {
+	finding
+	items []*item
+}
+
+func (g groups) add(it *item, f finding) {
+	key := f.rule + "\x00" + f.subject + "\x00" + cmp.Or(f.scope, it.Origin.Unit)
+	if g[key] == nil {
+		g[key] = &group{finding: f}
+	}
+	g[key].items = append(g[key].items, it)
+}
+
+// report adds the findings. In a message, {each} stands for the objects, before a verb in the singular.
+func (g groups) report(c *checker) {
+	for _, group := range sortedmap.All(g) {
+		items, each := slices.Compact(group.items), "{}"
+		if len(items) > 1 {
+			each = "each of {}"
+		}
+		group.message = strings.Replace(group.message, "{each}", each, 1)
+		c.reportAll(items, group.finding)
+	}
 }
 
 func (f finding) about(items []*item) Finding {
 	r := rule(f.rule)
 	first := items[0].ID.String()
-	out := Finding{Why: cmp.Or(f.why, r.Why), Limit: f.limit, Decisive: f.decisive,
+	out := Finding{Why: cmp.Or(f.why, r.Why), Limit: f.limit, Gap: f.gap,
 		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].ID, Origin: items[0].Origin,
 		Subject: f.subject, Fix: cmp.Or(f.fix, r.Fix), Missing: f.missing}
 	if out.Severity == Error && r.FailsAt == Start && len(items) == 1 {

@@ -39,6 +39,22 @@ func (s *state) mayCreate(r reference) *item {
 	return nil
 }
 
+// certificateName matches the usual names of a Secret with a certificate.
+var certificateName = regexp.MustCompile(`cert|tls|webhook|\bca\b`)
+
+// likelyCreates reports whether more than a right or a similar name connects a missing object with what may create it. The
+// administrator of a cluster may create anything, and an operator makes its certificates, but not its credentials.
+func (s *state) likelyCreates(by *item, r reference) bool {
+	if by.Origin.Unit != r.from.Origin.Unit {
+		return false
+	}
+	if by.Is(index.Job) {
+		_, everywhere := s.Creators(manifests.ID{Kind: r.to.Kind})
+		return !slices.ContainsFunc(s.Workloads, func(w *workload) bool { return w.Item == by && everywhere[w.Account()] })
+	}
+	return r.to.Kind != "Secret" || by == r.from || !plainPods(by) || certificateName.MatchString(r.to.Name)
+}
+
 // supplier returns a workload, in any namespace, that has the right to create an object and shows that it deals with it; nil if
 // there is none. The right alone says little, because many operators may create any Secret or CRD.
 func (s *state) supplier(id manifests.ID, sign *regexp.Regexp) *workload {

@@ -39,7 +39,7 @@ func fileFaults(c *checker) {
 			name = manifests.NotChecked // lint does not have the credentials of a plan's mirror
 		}
 		out := withoutObject(name, f.Origin, strings.ReplaceAll(f.Message, "\n", " "))
-		out.Subject = cmp.Or(f.Subject, sharedCause(obstacle))
+		out.Subject = cmp.Or(f.Subject, sharedCauses[obstacle])
 		if unfetched && out.Subject == "" {
 			out.Subject = c.private.Scrub(fetch.Err.Error())
 		}
@@ -49,7 +49,7 @@ func fileFaults(c *checker) {
 		}
 		out.chart = errors.Is(f.Err, errChartSkipped)
 		if errors.Is(f.Err, errTolerated) {
-			out.Severity = Warning
+			out.Severity, out.Gap = Warning, "of two definitions of an object, only one was checked"
 		}
 		switch {
 		case name == manifests.MissingDependency && slices.ContainsFunc(c.Items, func(it *item) bool {
@@ -59,7 +59,7 @@ func fileFaults(c *checker) {
 		case f.Fix != "":
 			out.Fix = f.Fix
 		case name == manifests.NotChecked:
-			out.Fix = uncheckedFix(obstacle)
+			out.Fix = cmp.Or(uncheckedFixes[obstacle], out.Fix)
 		case errors.As(f.Err, new(*render.MissingPathError)):
 			out.Why, out.Fix = "A new cluster would get nothing from this path.", "Correct the path, or commit its files."
 		case unfetched:

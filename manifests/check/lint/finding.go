@@ -39,8 +39,9 @@ type Finding struct {
 	Repeats int `json:"repeats,omitempty"`
 	// Excusable is true if a part that was not checked may have what is missing.
 	Excusable bool `json:"-"`
-	// Decisive is true if pods do not start unless a new cluster has the subject, and little suggests that it does.
-	Decisive bool `json:"-"`
+	// Gap is set if the finding is no error, and yet rules out a plain yes. It completes the phrase "probably, but", and {}
+	// stands for the subjects of all findings with this text.
+	Gap string `json:"-"`
 	// Limit is set if each new cluster uses up a part of it.
 	Limit *kinds.Limit `json:"limit,omitempty"`
 	// Fingerprint depends only on rule, object and subject. It does not change when the object

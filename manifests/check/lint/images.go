@@ -55,7 +55,7 @@ func ownSources(c *checker) {
 				for _, address := range path.Strings(it.Raw) {
 					host := index.HostOf(address)
 					if id, certain := c.Hosts.Serving(host); certain {
-						all.add(it, finding{rule: "source-in-own-cluster", subject: host, once: true,
+						all.add(it, finding{rule: "source-in-own-cluster", subject: host, scope: allUnits,
 							message: fmt.Sprintf("the host %s, %s of {}, is served through %s of the same repository", host, role, c.Get(id).Where())})
 					}
 				}
@@ -71,7 +71,7 @@ func ownSources(c *checker) {
 func preloadedImages(c *checker) {
 	for _, u := range c.imageUses {
 		if it := c.Get(u.Object); it != nil && u.Preloaded() && whyNotNeeded(it) == "" {
-			c.report(it, finding{rule: "image-never-pulled", subject: "image " + u.Image, decisive: true,
+			c.report(it, finding{rule: "image-never-pulled", subject: "image " + u.Image, gap: mayNotStart,
 				message: fmt.Sprintf("image %s of %s has the pull policy Never", u.Image, u.In)})
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
@@ -17,32 +16,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/kinds/removals"
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 )
-
-// groups collects the items for each rule, subject and unit. The first finding stands for all of them.
-type groups map[string]*group
-
-type group struct {
-	finding
-	items []*item
-}
-
-func (g groups) add(it *item, f finding) {
-	key := f.rule + "\x00" + f.subject
-	if !f.once {
-		key += "\x00" + it.Origin.Unit
-	}
-	if g[key] == nil {
-		g[key] = &group{finding: f}
-	}
-	g[key].items = append(g[key].items, it)
-}
-
-func (g groups) report(c *checker) {
-	for _, group := range sortedmap.All(g) {
-		c.reportAll(group.items, group.finding)
-	}
-}
 
 // unknownKinds checks that the API server knows the kind and version of each object.
 func unknownKinds(c *checker) {
@@ -112,7 +87,10 @@ func undefined(c *checker, it *item) (finding, bool) {
 	}
 	// If a chart probably has the CRD, one finding for the kind is enough.
 	by := c.definedBy(it.ID.Group)
-	f := finding{rule: "missing-definition", by: by, once: by != nil, message: "the CRD of {} is missing"}
+	f := finding{rule: "missing-definition", by: by, message: "the CRD of {} is missing"}
+	if by != nil {
+		f.scope = allUnits
+	}
 	if w := c.crdSupplier(it.ID.Group); w != nil {
 		f.caveat = w.ID.String() + " may create it"
 	}
@@ -158,12 +136,13 @@ func removedVersion(c *checker, it *item, r removals.Row) finding {
 func missingNamespaces(c *checker) {
 	all := groups{}
 	made := madeNamespaces(c)
+	variable := envsubst.HasPlaceholder(fmt.Sprint(made))
 	for _, it := range c.Items {
 		ns := it.ID.Namespace
 		exists := ns == "" || builtin.Namespace(ns) || made[ns] || c.givenNamespace(ns)
 		if !exists && !mayBeHome(c, it) {
-			all.add(it, finding{rule: "missing-namespace", subject: ns, missing: manifests.ID{Kind: "Namespace", Name: ns}, by: c.createdBy(ns),
-				message: fmt.Sprintf("Namespace %s of {} is missing", ns)})
+			all.add(it, finding{rule: "missing-namespace", subject: ns, missing: manifests.ID{Kind: "Namespace", Name: ns},
+				by: c.createdBy(ns, variable || envsubst.HasPlaceholder(ns)), message: fmt.Sprintf("Namespace %s of {} is missing", ns)})
 		}
 	}
 	all.report(c)

@@ -133,9 +133,7 @@ type checker struct {
 	in      Input
 	release minor
 	// unsealed has the values of the SealedSecrets that could be opened.
-	unsealed map[*item]map[string][]byte
-	// keyNames is the cache of keyPrefix.
-	keyNames  map[manifests.ID]bool
+	unsealed  map[*item]map[string][]byte
 	imageUses []images.Use
 }
 

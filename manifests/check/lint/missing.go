@@ -35,9 +35,7 @@ func named(names ...string) func(manifests.ID) bool {
 }
 
 func prefixed(prefixes ...string) func(manifests.ID) bool {
-	return func(id manifests.ID) bool {
-		return text.HasAnyPrefix(id.Name, prefixes...)
-	}
+	return func(id manifests.ID) bool { return text.HasAnyPrefix(id.Name, prefixes...) }
 }
 
 var expectations = map[schema.GroupKind]expectation{
@@ -52,7 +50,7 @@ var expectations = map[schema.GroupKind]expectation{
 		}},
 	index.PriorityClass: {rule: "missing-priority-class", given: named("system-cluster-critical", "system-node-critical")},
 	index.RuntimeClass:  {rule: "missing-runtime-class", caveat: named("gvisor", "nvidia", "kata", "kata-containers", "runsc")},
-	index.StorageClass:  {rule: "missing-storage-class", caveat: func(id manifests.ID) bool { return platformOfClass(id.Name) != "" }},
+	index.StorageClass:  {rule: "missing-storage-class"},
 	index.IngressClass:  {rule: "missing-ingress-class"},
 	index.GatewayClass:  {rule: "missing-gateway-class", given: givenGatewayClass},
 
@@ -104,26 +102,15 @@ func (s *state) bindsWithoutClass(class manifests.ID) bool {
 	if class.GroupKind() != index.StorageClass {
 		return false
 	}
-	spare := 0
-	count := func(claim map[string]any, n int) {
-		if name, _ := builtin.ClaimClass(claim); name == class.Name {
-			spare += n
-		}
+	ofClass := func(claim map[string]any) bool {
+		name, _ := builtin.ClaimClass(claim)
+		return name == class.Name
 	}
-	for _, it := range s.OfKind(index.Volume) {
-		count(it.Raw, 1)
-	}
+	spare := int64(len(where(s.OfKind(index.Volume), func(it *item) bool { return ofClass(it.Raw) })))
 	hasVolumes := spare > 0
-	for _, it := range s.OfKind(index.Claim) {
-		count(it.Raw, -1)
-	}
-	for _, it := range s.OfKind(index.StatefulSet) {
-		replicas, given := it.Spec["replicas"].(int64)
-		if !given {
-			replicas = 1
-		}
-		for _, t := range nested.Maps(it.Spec, "volumeClaimTemplates") {
-			count(t, -int(replicas))
+	for _, claim := range s.claims() {
+		if ofClass(claim.raw) {
+			spare -= nested.Int(claim.of.Spec, 1, "replicas")
 		}
 	}
 	return hasVolumes && spare >= 0
@@ -153,18 +140,9 @@ func missingReferences(c *checker) {
 			by:      likeliest(by, r.to.Name),
 			message: fmt.Sprintf("%s %s, which is missing", r.how, r.to),
 		}
-		var unfounded bool
-		f.caveat, unfounded = whyMayExist(c, e, r)
-		// The soft references of pods are their pull Secrets, which only public images do without.
-		f.decisive = r.holdsPods() && (unfounded || r.soft && f.caveat == "")
-		// Without a plan the provider is unknown, and no list has the classes of every cloud.
-		if c.in.Assume != nil && r.to.GroupKind() == index.StorageClass && f.caveat == "" {
-			f.caveat, f.decisive = "the provider may install it", true
-		}
+		f.caveat, f.gap = whyMayExist(c, e, r)
 		if r.soft {
 			f.severity = e.soft
-			// No error, because the first credential is often created with the cluster, for example by Terraform.
-			f.decisive = f.decisive || c.feedsPods(r.from)
 		}
 		if r.guessed && f.severity == "" {
 			f.severity = Warning
@@ -181,25 +159,39 @@ func missingReferences(c *checker) {
 	}
 }
 
-// whyMayExist returns why a missing object may exist anyway, or an empty string. The guess is unfounded if nothing but a right or
-// a similar name connects the object with what may create it.
-func whyMayExist(c *checker, e expectation, r reference) (why string, unfounded bool) {
+// whyMayExist returns why a missing object may exist anyway, and the gap that remains if it is no error. Both can be empty.
+func whyMayExist(c *checker, e expectation, r reference) (why, gap string) {
+	hasClass := func(p kinds.Platform) bool { return contains(p.StorageClasses, r.to.Name) }
+	isClass := r.to.GroupKind() == index.StorageClass
 	switch {
-	case e.caveat != nil && e.caveat(r.to):
-		return "some providers install it", false
+	case e.caveat != nil && e.caveat(r.to), isClass && slices.ContainsFunc(platforms(c), hasClass):
+		return "some providers install it", ""
 	case c.mayComeWithOpenShift(r.to):
-		return "OpenShift or an operator may create it", false
+		return "OpenShift or an operator may create it", ""
 	}
-	if w := c.supplier(r.to, signOf(r.to)); w != nil && runsBefore(w, r.from) {
-		return w.ID.String() + " may create it", false
+	if w := c.supplier(r.to, signOf(r.to)); w != nil && runsBefore(w, r.from) && c.definitionOf(w.Item) != r.from {
+		return w.ID.String() + " may create it", ""
 	}
 	if by := c.mayCreate(r); by != nil {
-		return by.ID.String() + " may create it", by.Origin.Unit != r.from.Origin.Unit
+		if r.holdsPods() && !c.likelyCreates(by, r) {
+			gap = mayNotStart
+		}
+		return by.ID.String() + " may create it", gap
 	}
 	if job := manualJob(c, r); job.Name != "" {
-		return job.String() + " may create it when a user syncs the Application", false
+		return job.String() + " may create it when a user syncs the Application", ""
 	}
-	return "", false
+	switch {
+	case isClass && c.in.Assume != nil: // the provider is unknown, and no list has the classes of all
+		return "the provider may install it", mayNotStart
+	case r.to.GroupKind() == index.AppProject:
+		return "", "Argo CD needs an AppProject that is not in the repository"
+	case r.soft && r.holdsPods(): // the soft references of pods are their pull Secrets
+		return "", "pods with private images do not start until you create {}"
+	case r.soft && c.feedsPods(r.from): // no error, because the first credential is often created with the cluster
+		return "", "pods do not start until you create {}, the key to their Secrets"
+	}
+	return "", ""
 }
 
 // missingKeys reports references to missing keys of rendered Secrets and ConfigMaps.
@@ -248,20 +240,12 @@ func defaultStorage(c *checker) {
 		return
 	}
 	var claims []*item
-	for _, it := range c.OfKind(index.Claim) {
-		if _, given := builtin.ClaimClass(it.Raw); !given && nested.String(it.Spec, "volumeName") == "" {
-			claims = append(claims, it)
-		}
-	}
-	for _, it := range c.OfKind(index.StatefulSet) {
-		for _, t := range nested.Maps(it.Spec, "volumeClaimTemplates") {
-			if _, given := builtin.ClaimClass(t); !given {
-				claims = append(claims, it)
-				break
-			}
+	for _, claim := range c.claims() {
+		if _, given := builtin.ClaimClass(claim.raw); !given && nested.String(claim.raw, "spec", "volumeName") == "" {
+			claims = append(claims, claim.of)
 		}
 	}
 	if c.brings("") == nil {
-		c.reportAll(claims, finding{rule: "default-storage-class", message: "{} needs a default StorageClass, which is missing"})
+		c.reportAll(slices.Compact(claims), finding{rule: "default-storage-class", message: "{} needs a default StorageClass, which is missing"})
 	}
 }

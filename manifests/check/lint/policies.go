@@ -26,7 +26,7 @@ func podSecurity(c *checker) {
 	}
 	for _, ns := range c.OfKind(index.Namespace) {
 		level, err := api.ParseLevel(ns.Labels[enforceLabel])
-		if ns.Labels[enforceLabel] == "" || err != nil || level == api.LevelPrivileged {
+		if err != nil || level == api.LevelPrivileged {
 			continue
 		}
 		version := api.LatestVersion()
@@ -114,15 +114,10 @@ func policiesOf(c *checker, w *workload) []*item {
 // allowsPort reports whether a rule allows one of the ports. A rule without ports allows all.
 func allowsPort(r map[string]any, ports ...string) bool {
 	listed := nested.Maps(r, "ports")
-	if len(listed) == 0 {
-		return true
+	allows := func(p map[string]any) bool {
+		return p["port"] == nil || contains(ports, fmt.Sprint(p["port"])) || p["endPort"] != nil
 	}
-	for _, p := range listed {
-		if p["port"] == nil || contains(ports, fmt.Sprint(p["port"])) || p["endPort"] != nil {
-			return true
-		}
-	}
-	return false
+	return len(listed) == 0 || slices.ContainsFunc(listed, allows)
 }
 
 // blockedBackends reports webhooks and APIServices whose pods the API server cannot reach. The

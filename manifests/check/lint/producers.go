@@ -78,12 +78,7 @@ func (p *products) running(w *workload) {
 
 // runs reports whether a workload has an image of a controller.
 func runs(w *workload, operator *kinds.Controller) bool {
-	for _, c := range containers(w) {
-		if operator.HasImage(nested.String(c.raw, "image")) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(containers(w), func(c container) bool { return operator.HasImage(nested.String(c.raw, "image")) })
 }
 
 func (p *products) add(object map[string]any, namespace string, creations ...kinds.Creation) {

@@ -2,6 +2,7 @@ package lint
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -14,18 +15,17 @@ import (
 
 // quantity parses a quantity from a YAML value. It returns false if the value is invalid.
 func quantity(v any) (resource.Quantity, bool) {
-	text := ""
-	switch v := v.(type) {
-	case string:
-		text = v
-	case int64, float64:
-		text = fmt.Sprint(v)
-	}
-	if text == "" || len(text) > 40 {
+	text := fmt.Sprint(v)
+	if len(text) > 40 {
 		return resource.Quantity{}, false
 	}
 	q, err := resource.ParseQuantity(text)
 	return q, err == nil
+}
+
+// containerLimits returns the entries of a LimitRange for containers.
+func containerLimits(it *item) []map[string]any {
+	return slices.DeleteFunc(nested.Maps(it.Spec, "limits"), func(l map[string]any) bool { return l["type"] != "Container" })
 }
 
 // defaults returns the default limits and requests that the LimitRanges of a namespace set for
@@ -33,10 +33,7 @@ func quantity(v any) (resource.Quantity, bool) {
 func (s *state) defaults(namespace string) map[string]map[string]any {
 	out := map[string]map[string]any{"limits": {}, "requests": {}}
 	for _, it := range s.allIn(namespace, index.LimitRange) {
-		for _, l := range nested.Maps(it.Spec, "limits") {
-			if nested.String(l, "type") != "Container" {
-				continue
-			}
+		for _, l := range containerLimits(it) {
 			defaults := [][2]string{
 				{"default", "limits"},
 				{"defaultRequest", "requests"},
@@ -59,19 +56,13 @@ func (s *state) defaults(namespace string) map[string]map[string]any {
 // asks returns a limit or request of a container, with the defaults of its namespace. If there
 // is no request, the limit applies.
 func asks(c container, part, name string, defaults map[string]map[string]any) (resource.Quantity, bool) {
-	for _, v := range []any{nested.Map(c.raw, "resources", part)[name], ownLimit(c, part, name), defaults[part][name]} {
+	own := nested.Map(c.raw, "resources")
+	for _, v := range []any{nested.Field(own, part, name), nested.Field(own, "limits", name), defaults[part][name]} {
 		if q, ok := quantity(v); ok {
 			return q, true
 		}
 	}
 	return resource.Quantity{}, false
-}
-
-func ownLimit(c container, part, name string) any {
-	if part == "requests" {
-		return nested.Map(c.raw, "resources", "limits")[name]
-	}
-	return nil
 }
 
 // quotas reports quotas that are too small for the workloads in the repository.
@@ -149,29 +140,26 @@ func podAsks(w *workload, part, res string, defaults map[string]map[string]any) 
 	return sum, silent
 }
 
-// counted contains the object counts that a quota can limit.
-var counted = map[string]schema.GroupKind{
-	"services": index.Service, "secrets": index.Secret, "configmaps": index.ConfigMap, "persistentvolumeclaims": index.Claim,
-	"count/services": index.Service, "count/secrets": index.Secret, "count/configmaps": index.ConfigMap,
-	"count/persistentvolumeclaims": index.Claim, "count/deployments.apps": index.Deployment,
-	"count/statefulsets.apps": index.StatefulSet, "count/jobs.batch": index.Job, "count/ingresses.networking.k8s.io": index.Ingress,
+// counted contains the kinds whose objects a quota can count.
+var counted = []schema.GroupKind{
+	index.Service, index.Secret, index.ConfigMap, index.Claim, index.Deployment, index.StatefulSet, index.Job, index.Ingress,
 }
 
 func countQuota(c *checker, it *item, name string, most resource.Quantity) {
 	has := int64(0)
-	if name == "pods" || name == "count/pods" {
+	resourceName := strings.TrimPrefix(name, "count/")
+	if resourceName == "pods" {
 		for _, w := range c.inNamespace[it.ID.Namespace] {
 			has += replicas(w)
 		}
-	} else {
-		gk, ok := counted[name]
-		if !ok {
-			return
+	}
+	for _, gk := range counted {
+		if (schema.GroupResource{Group: gk.Group, Resource: c.Resource(gk)}).String() == resourceName {
+			has = int64(len(c.allIn(it.ID.Namespace, gk)))
 		}
-		has = int64(len(c.allIn(it.ID.Namespace, gk)))
-		if gk == index.ConfigMap {
-			has++ // every namespace contains kube-root-ca.crt
-		}
+	}
+	if resourceName == "configmaps" {
+		has++ // every namespace contains kube-root-ca.crt
 	}
 	if has > most.Value() {
 		c.report(it, finding{rule: "quota-too-small", subject: name,
@@ -182,10 +170,7 @@ func countQuota(c *checker, it *item, name string, most resource.Quantity) {
 // limitRanges reports containers that violate a LimitRange of their namespace.
 func limitRanges(c *checker) {
 	for _, it := range c.OfKind(index.LimitRange) {
-		for _, l := range nested.Maps(it.Spec, "limits") {
-			if nested.String(l, "type") != "Container" {
-				continue
-			}
+		for _, l := range containerLimits(it) {
 			for _, w := range c.inNamespace[it.ID.Namespace] {
 				for _, x := range containers(w) {
 					withinRange(c, it, l, w, x)

@@ -172,7 +172,7 @@ func operatorAPIs(c *checker) {
 			continue
 		}
 		if row, ok := retired.Builtin().API(it.GetAPIVersion(), it.ID.Kind); ok {
-			all.add(it, finding{rule: operatorAPI, subject: row.Pattern, once: true, fix: row.Advice(),
+			all.add(it, finding{rule: operatorAPI, subject: row.Pattern, scope: allUnits, fix: row.Advice(),
 				message: fmt.Sprintf("version %s of {} may not be served: %s", row.Pattern, row.Reason)})
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
@@ -56,24 +57,49 @@ func waitingFor(c *checker, objects []*item) (definitions []*item) {
 	return definitions
 }
 
-// besideRelease reports custom resources whose CRD comes from a unit that their own Kustomization declares.
+// besideRelease reports custom resources whose CRD comes from a definition that their own unit declares.
 func besideRelease(c *checker) {
 	all := groups{}
 	for _, it := range c.Items {
 		crd, defined := c.Definition(it.ID.GroupKind())
-		// The kinds of Flux exist before it reads a Kustomization.
-		ofFlux := tool(it.ID.Group) == "fluxcd.io" || it.ID.Group == index.FluxInstance.Group
-		inKustomization := c.units[it.Origin.Unit].Definition.GroupKind() == index.FluxKustomization
-		if !defined || ofFlux || !inKustomization || crd.By.Origin.Unit == it.Origin.Unit {
+		applier := c.dryRunBy(it)
+		if !defined || applier == nil || crd.By.Origin.Unit == it.Origin.Unit {
 			continue
 		}
-		if by := c.Get(c.units[crd.By.Origin.Unit].Definition); by != nil && by.Origin.Unit == it.Origin.Unit {
-			all.add(it, finding{rule: BesideRelease, subject: by.ID.String(),
-				message: fmt.Sprintf("Flux would be stuck on a new cluster: "+
-					"%s has {}, but the CRD comes from %s, which it has not applied yet", it.Origin.Unit, by.ID)})
+		if by := c.leadingTo(crd.By, it.Origin.Unit); by != nil {
+			all.add(it, finding{rule: "resource-beside-its-release", subject: by.ID.String(), gap: applier.stuck(),
+				message: fmt.Sprintf("%s would be stuck on a new cluster: %s has {}, but the CRD comes from %s, which it has not applied yet",
+					applier.name, it.Origin.Unit, by.ID)})
 		}
 	}
 	all.report(c)
+}
+
+// dryRunBy returns the tool that applies nothing of a unit while the kind of this object is unknown, whatever its wave; nil if
+// there is none. The kinds of a tool exist before it reads anything.
+func (s *state) dryRunBy(it *item) *gitopsTool {
+	switch by := s.definitionOf(it); {
+	case by == nil:
+	case by.Is(index.FluxKustomization) && tool(it.ID.Group) != "fluxcd.io" && it.ID.Group != index.FluxInstance.Group:
+		return fluxTool
+	case by.Is(index.Application) && it.ID.Group != by.ID.Group && !argocd.SkipsDryRun(by.Object, it.Object):
+		return argoTool
+	}
+	return nil
+}
+
+// leadingTo returns the definition in a unit that deploys an object, or nil. It follows nested ones only for Flux, because
+// Applications can manage each other.
+func (s *state) leadingTo(it *item, unit string) *item {
+	for range s.units { // a root deploys itself
+		if it = s.definitionOf(it); it == nil || it.Origin.Unit == unit {
+			return it
+		}
+		if it.Is(index.Application) {
+			break
+		}
+	}
+	return nil
 }
 
 // startChecks reports objects that an operator ignores, because a CRD is missing when it starts.

@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/check/sealedsecrets"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -32,23 +33,8 @@ func sealingKey(c *checker, it *item) bool {
 
 // keyPrefix reports whether a controller of Sealed Secrets is told to load the Secret by its name.
 func keyPrefix(c *checker, id manifests.ID) bool {
-	if c.keyNames != nil {
-		return c.keyNames[id]
-	}
-	c.keyNames = map[manifests.ID]bool{}
-	for _, w := range c.workloads {
-		for _, x := range containers(w) {
-			args := nested.Strings(x.raw, "args")
-			for i, arg := range args {
-				if name, ok := strings.CutPrefix(arg, "--key-prefix="); ok {
-					c.keyNames[w.Beside(index.Secret, name)] = true
-				} else if i > 0 && args[i-1] == "--key-prefix" {
-					c.keyNames[w.Beside(index.Secret, arg)] = true
-				}
-			}
-		}
-	}
-	return c.keyNames[id]
+	names := func(x container) bool { return kinds.Flag{Name: "--key-prefix"}.In(x.raw) == id.Name }
+	return slices.ContainsFunc(c.inNamespace[id.Namespace], func(w *workload) bool { return slices.ContainsFunc(containers(w), names) })
 }
 
 // sealingKeys are the keys that a new cluster gets.
@@ -210,9 +196,7 @@ func unopened(c *checker, items []*item, keys *sealingKeys, severity Severity) f
 func loaded(c *checker, key *item) {
 	var namespaces []string
 	for _, w := range c.workloads {
-		if slices.ContainsFunc(containers(w), func(x container) bool {
-			return strings.Contains(nested.String(x.raw, "image"), "sealed-secrets-controller")
-		}) {
+		if runs(w, &kinds.Controller{Images: []string{"*sealed-secrets-controller*"}}) {
 			namespaces = append(namespaces, w.ID.Namespace)
 		}
 	}

@@ -93,12 +93,7 @@ func (s *state) target(id manifests.ID) *item {
 	if it := s.Get(id); it != nil || id.Namespace != "" {
 		return it
 	}
-	for _, it := range s.OfKind(id.GroupKind()) {
-		if it.ID.Name == id.Name {
-			return it
-		}
-	}
-	return nil
+	return cmp.Or(where(s.OfKind(id.GroupKind()), func(it *item) bool { return it.ID.Name == id.Name })...)
 }
 
 // findOpaque finds Flux, Argo CD and Helm objects whose content was not rendered, and directories
@@ -161,7 +156,7 @@ func (s *state) brings(namespace string, but ...*item) []*item {
 	return where(s.opaque, func(it *item) bool {
 		targets := targetsOf(it)
 		inTargets := namespace == "" || len(targets) == 0 || slices.Contains(targets, namespace)
-		parent := s.Get(s.units[it.Origin.Unit].Definition)
+		parent := s.definitionOf(it)
 		excluded := slices.Contains(but, it) || parent != nil && slices.Contains(but, parent) && slices.Contains(s.opaque, parent)
 		return inTargets && s.reaches(it, namespace) && !excluded
 	})
@@ -212,22 +207,26 @@ func tool(group string) string {
 	return strings.Join(parts[max(0, len(parts)-2):], ".")
 }
 
-// definedBy returns the objects that were not rendered and could define the kinds of an API group.
-// It skips objects of the tool that owns the group, because they need these kinds themselves.
+// definedBy returns the objects that were not rendered and could define the kinds of an API group. It skips those of the group
+// itself, because they need its kinds.
 func (s *state) definedBy(group string) []*item {
-	t := tool(group)
-	project := strings.TrimSuffix(group, path.Ext(group)) // cert-manager for acme.cert-manager.io
-	project = project[strings.LastIndex(project, ".")+1:]
+	project, _, _ := strings.Cut(tool(group), ".") // cert-manager for acme.cert-manager.io
 	// The other projects of Argo share the API group of Argo CD.
 	ofArgo := group == index.Application.Group
-	return likeliest(where(s.brings(""), func(it *item) bool { return t == "" || ofArgo || t != tool(it.ID.Group) }), project)
+	return likeliest(where(s.brings(""), func(it *item) bool { return group == "" || ofArgo || it.ID.Group != group }), project)
 }
 
-// createdBy returns the objects that were not rendered and could create a namespace. It skips
-// objects in that namespace.
-func (s *state) createdBy(namespace string) []*item {
-	return where(s.opaque, func(it *item) bool { return it.ID.Namespace != namespace && s.reaches(it, namespace) })
+// createdBy returns the objects that were not rendered and could create a namespace. It skips objects in that namespace. A
+// Kustomization that was rendered with placeholders counts only if the name of a namespace is variable.
+func (s *state) createdBy(namespace string, variable bool) []*item {
+	return where(s.opaque, func(it *item) bool {
+		settled := !variable && it.Is(index.FluxKustomization) && s.expanded[it.ID]
+		return !settled && it.ID.Namespace != namespace && s.reaches(it, namespace)
+	})
 }
+
+// definitionOf returns the object of Flux or Argo CD that deploys an object; nil if there is none, or if a generator makes it.
+func (s *state) definitionOf(it *item) *item { return s.Get(s.units[it.Origin.Unit].Definition) }
 
 // itemOf returns the object with a problem. One that a generator makes is not in the index.
 func (s *state) itemOf(p manifests.Problem) *item {

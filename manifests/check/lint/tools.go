@@ -49,10 +49,13 @@ func (s *state) leavesHome(it *item) bool {
 	return parent.Group == index.Application.Group && argoNamespace.MatchString(parent.Namespace) && parent.Namespace != it.ID.Namespace
 }
 
+// stuck returns the gap for what Refloat can apply, and the tool cannot.
+func (t *gitopsTool) stuck() string { return t.name + " alone would be stuck" }
+
 // absent returns the finding for a missing tool. There is one finding for all its objects.
 func (t *gitopsTool) absent() finding {
 	return finding{
-		rule: "missing-definition", severity: Warning, subject: t.name, once: true,
+		rule: "missing-definition", severity: Warning, subject: t.name, scope: allUnits,
 		message: fmt.Sprintf("%s, which reads {}, is missing: Refloat applies the workloads, "+
 			"but a new cluster does not sync from Git until %s is installed", t.name, t.name),
 		why: fmt.Sprintf("%s was installed on the running cluster from outside of these paths.", t.name),

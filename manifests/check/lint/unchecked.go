@@ -17,15 +17,12 @@ const DrillFailed = "drill-failed"
 // NotDeployed is the rule for manifests that refloat try finds in no cluster.
 const NotDeployed = "not-deployed"
 
-// BesideRelease is the rule for a Kustomization that Refloat can apply, and Flux cannot.
-const BesideRelease = "resource-beside-its-release"
-
 // unread reports the definitions in Input.Unread.
 func unread(c *checker) {
 	for _, u := range c.in.Unread {
 		obstacle := manifests.ObstacleOf(u.Err)
-		cause := cmp.Or(sharedCause(obstacle), u.Subject)
-		c.report(c.itemOf(u), finding{rule: u.Rule, subject: cause, fix: uncheckedFix(obstacle), message: u.Message})
+		cause := cmp.Or(sharedCauses[obstacle], u.Subject)
+		c.report(c.itemOf(u), finding{rule: u.Rule, subject: cause, fix: uncheckedFixes[obstacle], message: u.Message})
 	}
 	for _, it := range c.Items {
 		if who := it.Facts().Deploys; who != "" {
@@ -35,17 +32,9 @@ func unread(c *checker) {
 	}
 }
 
-// sharedCause returns the subject for an obstacle that one flag removes for all sources; otherwise "".
-func sharedCause(obstacle manifests.Obstacle) string {
-	switch obstacle {
-	case manifests.Offline:
-		return "offline"
-	case manifests.RemoteBase:
-		return "remote base"
-	case manifests.Interrupted:
-		return "interrupt"
-	}
-	return ""
+// sharedCauses has the subjects for the obstacles that one flag removes for all sources.
+var sharedCauses = map[manifests.Obstacle]string{
+	manifests.Offline: "offline", manifests.RemoteBase: "remote base", manifests.Interrupted: "interrupt",
 }
 
 // emptyDefinitions reports the definitions in Input.Empty. Whether one is meant to be empty is unknown, except for a
@@ -91,23 +80,30 @@ func mayGenerate(generator map[string]any) bool {
 	return true
 }
 
-// uncheckedFix returns the fix for the reason why something was not read.
-func uncheckedFix(obstacle manifests.Obstacle) string {
-	switch obstacle {
-	case manifests.Offline:
-		return "Run without --offline (and, for refloat try, without REFLOAT_OFFLINE)."
-	case manifests.RemoteBase:
-		return "Add --allow-remote-bases."
-	case manifests.Interrupted:
-		return "Run the command again."
-	case manifests.Unsupported:
-		return "Refloat cannot render it. Check it with another tool."
-	case manifests.OtherBranch:
-		return "Check out that branch, and run refloat try there."
-	case manifests.NoBootstrapSecret:
-		return "Pass the missing object with --bootstrap-file."
+// uncheckedFixes has the fixes for the reasons why something was not read.
+var uncheckedFixes = map[manifests.Obstacle]string{
+	manifests.Offline:           "Run without --offline (and, for refloat try, without REFLOAT_OFFLINE).",
+	manifests.RemoteBase:        "Add --allow-remote-bases.",
+	manifests.Interrupted:       "Run the command again.",
+	manifests.Unsupported:       "Refloat cannot render it. Check it with another tool.",
+	manifests.OtherBranch:       "Check out that branch, and run refloat try there.",
+	manifests.NoBootstrapSecret: "Pass the missing object with --bootstrap-file.",
+}
+
+// mayNotStart is the gap for what pods need, if little suggests that a new cluster has it.
+const mayNotStart = "pods may not start without {}"
+
+// Gaps returns those of the findings, each once.
+func (r *Report) Gaps() (gaps []string) {
+	open := slices.DeleteFunc(slices.Clone(r.Findings), func(f Finding) bool { return f.Gap == "" || f.Excusable || f.Severity == Error })
+	for _, same := range text.Group(open, func(f Finding) string { return f.Gap }) {
+		var subjects []string
+		for _, f := range same {
+			subjects = append(subjects, f.Subject)
+		}
+		gaps = append(gaps, strings.Replace(same[0].Gap, "{}", some(text.Distinct(subjects)), 1))
 	}
-	return rule(manifests.NotChecked).Fix
+	return gaps
 }
 
 // Unchecked returns a text such as "3 charts could not be checked"; "" if everything was read.

@@ -85,9 +85,6 @@ const (
 	annotationBytes = 256 << 10
 )
 
-// TooLargeForArgoCD is the rule for an object that Refloat can apply, and Argo CD cannot.
-const TooLargeForArgoCD = "last-applied-too-large"
-
 // sizes reports objects that are too large for etcd or for client-side apply.
 func sizes(c *checker) {
 	for _, it := range c.Items {
@@ -97,7 +94,7 @@ func sizes(c *checker) {
 			c.report(it, finding{rule: "object-too-large", message: fmt.Sprintf(
 				"%s has %d KiB, more than the %d KiB that an API server stores", it.ID, size>>10, etcdBytes>>10)})
 		case size > annotationBytes && appliedClientSide(c, it):
-			c.report(it, finding{rule: TooLargeForArgoCD, message: fmt.Sprintf(
+			c.report(it, finding{rule: "last-applied-too-large", gap: argoTool.stuck(), message: fmt.Sprintf(
 				"%s has %d KiB, too large for the annotation of client-side apply", it.ID, size>>10)})
 		}
 	}
@@ -105,7 +102,7 @@ func sizes(c *checker) {
 
 // appliedClientSide reports whether Argo CD writes an object with client-side apply.
 func appliedClientSide(c *checker, it *item) bool {
-	by := c.Get(c.units[it.Origin.Unit].Definition)
+	by := c.definitionOf(it)
 	return by != nil && by.Is(index.Application) && argocd.KeepsLastApplied(by.Object, it.Object)
 }
 

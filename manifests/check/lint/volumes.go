@@ -13,15 +13,29 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
+// volumeClaim is a PersistentVolumeClaim, or a template of a StatefulSet with the name of its first claim.
+type volumeClaim struct {
+	of   *item
+	raw  map[string]any
+	name string
+}
+
+func (s *state) claims() (all []volumeClaim) {
+	for _, it := range s.OfKind(index.Claim) {
+		all = append(all, volumeClaim{it, it.Raw, it.ID.Name})
+	}
+	for _, it := range s.OfKind(index.StatefulSet) {
+		for _, template := range nested.Maps(it.Spec, "volumeClaimTemplates") {
+			all = append(all, volumeClaim{it, template, nested.String(template, "metadata", "name") + "-" + it.ID.Name + "-0"})
+		}
+	}
+	return all
+}
+
 // volumes reports claims that do not get the volume on a new cluster that they have now.
 func volumes(c *checker) {
-	for _, it := range c.OfKind(index.Claim) {
-		volumeOf(c, it, it.Raw, it.ID.Name)
-	}
-	for _, it := range c.OfKind(index.StatefulSet) {
-		for _, template := range nested.Maps(it.Spec, "volumeClaimTemplates") {
-			volumeOf(c, it, template, nested.String(template, "metadata", "name")+"-"+it.ID.Name+"-0")
-		}
+	for _, claim := range c.claims() {
+		volumeOf(c, claim.of, claim.raw, claim.name)
 	}
 }
 

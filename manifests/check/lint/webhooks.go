@@ -2,6 +2,7 @@ package lint
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -30,8 +31,8 @@ func webhook(c *checker, it *item, w map[string]any) {
 	}
 	b, problem := backendOf(c, ref)
 	if problem != "" {
-		c.report(it, finding{rule: "webhook-without-backend", severity: severity, subject: name, by: mayBringBackend(c, b),
-			caveat: mayLabelPods(c, b), message: fmt.Sprintf("webhook %s is answered through %s", name, problem)})
+		b.report(c, it, finding{rule: "webhook-without-backend", severity: severity, subject: name,
+			message: fmt.Sprintf("webhook %s is answered through %s", name, problem)})
 	}
 	if uncertified(c, it, w) && c.brings(b.namespace) == nil {
 		c.report(it, finding{rule: "webhook-without-ca", severity: severity, subject: name,
@@ -71,16 +72,8 @@ func patched(c *checker, it *item) bool {
 
 // inArguments reports whether a name is part of an argument of a container.
 func inArguments(c *checker, name string) bool {
-	for _, w := range c.workloads {
-		for _, x := range containers(w) {
-			for _, a := range kinds.CommandLine(x.raw) {
-				if strings.Contains(a, name) {
-					return true
-				}
-			}
-		}
-	}
-	return false
+	has := func(x container) bool { return strings.Contains(strings.Join(kinds.CommandLine(x.raw), " "), name) }
+	return slices.ContainsFunc(c.workloads, func(w *workload) bool { return slices.ContainsFunc(containers(w), has) })
 }
 
 // selfBlocking reports webhooks that intercept the pods that they need.

@@ -1,6 +1,8 @@
 package lint
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -70,12 +72,8 @@ func (s *state) selfMade(service *item) bool {
 	if s.Find(index.Endpoints, service.ID.Namespace, service.ID.Name) != nil {
 		return true
 	}
-	for _, slice := range s.allIn(service.ID.Namespace, index.EndpointSlice) {
-		if slice.Labels["kubernetes.io/service-name"] == service.ID.Name {
-			return true
-		}
-	}
-	return false
+	serves := func(slice *item) bool { return slice.Labels["kubernetes.io/service-name"] == service.ID.Name }
+	return slices.ContainsFunc(s.allIn(service.ID.Namespace, index.EndpointSlice), serves)
 }
 
 // podMaker returns a custom resource in the namespace whose controller may create pods that are
@@ -92,10 +90,7 @@ func (s *state) podMaker(namespace string) *item {
 			return it
 		}
 	}
-	if by := s.brings(namespace); by != nil {
-		return by[0]
-	}
-	return nil
+	return cmp.Or(s.brings(namespace)...)
 }
 
 // builtinGroup reports whether an API group is part of Kubernetes.

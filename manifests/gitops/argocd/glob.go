@@ -107,8 +107,9 @@ func (g *globber) class(rest string) {
 	g.emit("["+sign+inner+"]", len(body)+2)
 }
 
-// Excludes reports whether directory.exclude of a source leaves out a file, whose path is relative to that of the source.
-func Excludes(exclude, file string) bool {
-	matches, err := compileGlob(exclude, globOptions{braces: true})
+// Matches reports whether directory.include or directory.exclude of a source matches a file, whose path is relative to that of
+// the source.
+func Matches(glob, file string) bool {
+	matches, err := compileGlob(glob, globOptions{braces: true})
 	return err == nil && matches(file)
 }

@@ -50,6 +50,11 @@ func appliesServerSide(application, o manifests.Object) bool {
 	return syncsWith(application, o, "ServerSideApply=true") && !slices.Contains(own, "ServerSideApply=false")
 }
 
+// SkipsDryRun reports whether Argo CD starts to sync an Application although the kind of its object is unknown.
+func SkipsDryRun(application, o manifests.Object) bool {
+	return syncsWith(application, o, "SkipDryRunOnMissingResource=true")
+}
+
 // syncsWith reports whether an Application or its object has a sync option.
 func syncsWith(application, o manifests.Object, option string) bool {
 	ofAll := nested.Strings(application.Object, "spec", "syncPolicy", "syncOptions")

@@ -45,6 +45,9 @@ platforms:
   - name: EKS
     groups: [crd.k8s.amazonaws.com, eks.amazonaws.com, networking.k8s.aws, vpcresources.k8s.aws]
     storageClasses: [gp2, gp3, auto-ebs-sc]
+  - name: EKS Auto Mode
+    groups: [eks.amazonaws.com]
+    alsoGroups: [karpenter.sh]
   - name: AKS
     groups: [approuting.kubernetes.azure.com, azmonitoring.coreos.com, karpenter.azure.com]
     alsoGroups: [secrets-store.csi.x-k8s.io, snapshot.storage.k8s.io]
@@ -53,7 +56,8 @@ platforms:
       azurefile-premium]
   - name: some clouds and distributions
     storageClasses: [standard, do-block-storage, linode-block-storage, hcloud-volumes, civo-volume, vultr-block-storage, scw-bssd,
-      cinder-csi, oci-bv, hostpath, microk8s-hostpath]
+      cinder-csi, oci-bv, hostpath, microk8s-hostpath, do-block-storage-retain, linode-block-storage-retain, vultr-block-storage-hdd,
+      csi-cinder-classic, csi-cinder-high-speed, csi-cinder-high-speed-gen2, sbs-default, exoscale-sbs, yc-network-hdd, yc-network-ssd]
 createsGatewayClasses: [gke-l7-]
 addOnLabels: [eks.amazonaws.com/component]
 controllers:

@@ -6,6 +6,8 @@ platforms:
     alsoGroups: [traefik.containo.us, traefik.io]
     storageClasses: [local-path]
     ingressClasses: [traefik]
+    words: [k3s, k3d]
+    rivals: [talos, kubeadm, kubespray]
 kinds:
   - match: [HelmChart.helm.cattle.io]
     package: "{spec.chart}"

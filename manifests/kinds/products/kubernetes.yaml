@@ -3,6 +3,9 @@ ran: 1.36.3
 source: github.com/kubernetes/kubernetes
 addOnLabels: [addonmanager.kubernetes.io/mode]
 kinds:
+  - match: [MutatingAdmissionPolicy.admissionregistration.k8s.io]
+    admits: [spec.matchConstraints.resourceRules.resources]
+    mutations: [spec.mutations]
   # A retained volume needs no copy. The next cluster binds the same one.
   - match: [StorageClass.storage.k8s.io]
     backup:

@@ -51,6 +51,12 @@
 - name: werf
   files: [werf.yaml]
   command: werf render
+# A file whose only release is Argo CD or Flux installs what is outside Git by design.
+- name: Terraform
+  files: ["*.tf", "*.tofu"]
+  contains: '(?ms)^\s*resource\s+"helm_release".*^\s*chart\s*=\s*"(argo-cd|flux2)"'
+  lacks: '(?s)resource\s+"helm_release".*resource\s+"helm_release"|resource\s+"(kubectl_|kustomization_|kubernetes_[^n])|extraObjects'
+  bootstraps: true
 - name: Terraform
   files: ["*.tf", "*.tofu", "*.tf.json", "*.tofu.json"]
   contains: '(?m)(^\s*resource\s+|"resource"\s*:(?s:.*))"(helm_release|kubectl_manifest|kustomization_resource|kubernetes_(manifest|deployment|stateful_set|daemon_?set|cron_job))'
