@@ -26,8 +26,9 @@ var fields = [5]field{
 }
 
 const (
-	weekday = 4
-	sunday  = 7
+	dayOfMonth = 2
+	weekday    = 4
+	sunday     = 7
 )
 
 type span struct {
@@ -35,10 +36,19 @@ type span struct {
 	low, high, step int
 }
 
-// check returns an error when an item of the field's list is invalid.
-func (f field) check(item string) error {
-	_, err := f.span(item)
-	return err
+// parse returns the values of a list of items as bits. star is true if an item is a star that skips no value.
+func (f field) parse(list string) (bits uint64, star bool, err error) {
+	for item := range strings.SplitSeq(list, ",") {
+		s, err := f.span(item)
+		if err != nil {
+			return 0, false, err
+		}
+		for n := s.low; n <= s.high; n += s.step {
+			bits |= 1 << (f.low + (n-f.low)%f.steps) // the weekday 7 is 0
+		}
+		star = star || s.star && s.step == 1
+	}
+	return bits, star, nil
 }
 
 func (f field) span(item string) (span, error) {
@@ -55,7 +65,7 @@ func (f field) span(item string) (span, error) {
 		s.step = n
 	}
 	if values == "*" || values == "?" {
-		s.star = true
+		s.star, s.low, s.high = true, f.low, f.low+f.steps-1
 		return s, nil
 	}
 	low, high, ranged := strings.Cut(values, "-")
@@ -108,21 +118,4 @@ func number(text string) (int, bool) {
 		return 0, false
 	}
 	return n, true
-}
-
-// plainWeekdays rewrites the days of the week for the library, which does not accept 7. The list
-// must be valid.
-func plainWeekdays(list string) string {
-	var days []string
-	for _, item := range strings.Split(list, ",") {
-		s, err := fields[weekday].span(item)
-		if err != nil || s.star {
-			days = append(days, item)
-			continue
-		}
-		for day := s.low; day <= s.high; day += s.step {
-			days = append(days, strconv.Itoa(day%sunday))
-		}
-	}
-	return strings.Join(days, ",")
 }

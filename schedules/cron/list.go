@@ -3,10 +3,7 @@ package cron
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"regexp"
-	"slices"
-	"strconv"
 	"strings"
 	"time"
 )
@@ -28,29 +25,29 @@ func parseList(text string) (Expression, error) {
 		if err != nil {
 			return Expression{}, err
 		}
-		one, err := Parse(m[3] + " " + m[2] + " * * " + days)
+		one, err := Parse(m[3] + " " + m[2] + " * * *")
 		if err != nil {
 			return Expression{}, err
 		}
+		one.weekdays = days
 		all.list, rest = append(all.list, one), rest[len(m[0]):]
 	}
 	return all, nil
 }
 
-// weekdays converts names and ranges of days to a cron field. A range can span the weekend.
-func weekdays(text string) (string, error) {
-	days := map[string]bool{}
+// weekdays converts names and ranges of days to bits. A range can span the weekend.
+func weekdays(text string) (days uint64, err error) {
 	for part := range strings.SplitSeq(text, ",") {
 		ends := strings.SplitN(strings.TrimSpace(part), "-", 2)
 		from, to := dayNumber(ends[0]), dayNumber(ends[len(ends)-1])
 		if from < 0 || to < 0 {
-			return "", fmt.Errorf("%s is not a day or a range of days such as Fri or Mon-Thu", quote(part))
+			return 0, fmt.Errorf("%s is not a day or a range of days such as Fri or Mon-Thu", quote(part))
 		}
 		for i := range (to-from+7)%7 + 1 {
-			days[strconv.Itoa((from+i)%7)] = true
+			days |= 1 << ((from + i) % 7)
 		}
 	}
-	return strings.Join(slices.Sorted(maps.Keys(days)), ","), nil
+	return days, nil
 }
 
 // dayNumber returns the number of a day; -1 if the name is unknown.

@@ -39,10 +39,7 @@ func (n Nominal) String() string {
 }
 
 // Compare is negative when n is before o, positive when it is after, else zero.
-func (n Nominal) Compare(o Nominal) int {
-	return cmp.Or(cmp.Compare(n.Year, o.Year), cmp.Compare(n.Month, o.Month), cmp.Compare(n.Day, o.Day),
-		cmp.Compare(n.Hour, o.Hour), cmp.Compare(n.Minute, o.Minute))
-}
+func (n Nominal) Compare(o Nominal) int { return cmp.Compare(n.wall(), o.wall()) }
 
 // wall returns the nominal time in seconds, as if it were UTC.
 func (n Nominal) wall() int64 {

@@ -1,15 +1,13 @@
 package cron
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
-
-	"github.com/robfig/cron/v3"
 )
 
 // MaxLength is the maximum length of an expression in bytes.
@@ -22,11 +20,20 @@ const maxQuoted = 80
 var ErrNeverFires = errors.New("never fires")
 
 const (
-	wantFields = "minute hour day-of-month month day-of-week"
+	wantFields      = "minute hour day-of-month month day-of-week"
+	wantDescriptors = "@hourly @daily @midnight @weekly @monthly @yearly @annually"
 )
 
 var (
-	descriptors   = []string{"@hourly", "@daily", "@midnight", "@weekly", "@monthly", "@yearly", "@annually"}
+	descriptors = map[string]string{
+		"@hourly":   "0 * * * *",
+		"@daily":    "0 0 * * *",
+		"@midnight": "0 0 * * *",
+		"@weekly":   "0 0 * * 0",
+		"@monthly":  "0 0 1 * *",
+		"@yearly":   "0 0 1 1 *",
+		"@annually": "0 0 1 1 *",
+	}
 	beginsWithDay = regexp.MustCompile(`^(?i:mon|tue|wed|thu|fri|sat|sun)`)
 	counts        = []string{"no field", "one field", "two fields", "three fields", "four fields", "five fields", "six fields", "seven fields"}
 )
@@ -44,16 +51,11 @@ func Parse(text string) (Expression, error) {
 				quote(text), strconv.QuoteToASCII(text[i:i+1]), i+1)
 		}
 	}
-	parts := strings.Fields(text)
-	clean := strings.Join(parts, " ")
+	clean := strings.Join(strings.Fields(text), " ")
 	if strings.Contains(clean, ":") || beginsWithDay.MatchString(clean) {
 		return parseList(clean)
 	}
-	normal, err := normalize(parts)
-	if err != nil {
-		return Expression{}, fmt.Errorf("cron %s %w", quote(clean), err)
-	}
-	e, err := read(normal)
+	e, err := parseFields(strings.Fields(cmp.Or(descriptors[clean], clean)))
 	if err != nil {
 		return Expression{}, fmt.Errorf("cron %s %w", quote(clean), err)
 	}
@@ -64,63 +66,32 @@ func Parse(text string) (Expression, error) {
 	return e, nil
 }
 
-// normalize checks the fields and rewrites them for the library. The library alone would accept
-// 1,,2 and *-x and +5, and panic at TZ=.
-func normalize(parts []string) (string, error) {
+func parseFields(parts []string) (e Expression, err error) {
 	if len(parts) == 0 {
-		return "", fmt.Errorf("is empty; want five fields: %s", wantFields)
+		return e, fmt.Errorf("is empty; want five fields: %s", wantFields)
 	}
 	switch first := parts[0]; {
 	case strings.HasPrefix(strings.ToUpper(first), "TZ="), strings.HasPrefix(strings.ToUpper(first), "CRON_TZ="):
-		return "", errors.New("contains a time zone; set spec.timeZone instead")
+		return e, errors.New("contains a time zone; set spec.timeZone instead")
 	case first == "@every":
-		return "", fmt.Errorf("is not supported, because it has no fixed times; use five fields: %s", wantFields)
+		return e, fmt.Errorf("is not supported, because it has no fixed times; use five fields: %s", wantFields)
 	case strings.HasPrefix(first, "@"):
-		if len(parts) == 1 && slices.Contains(descriptors, first) {
-			return first, nil
-		}
-		return "", fmt.Errorf("is unknown; use one of %s, or five fields: %s", strings.Join(descriptors, " "), wantFields)
+		return e, fmt.Errorf("is unknown; use one of %s, or five fields: %s", wantDescriptors, wantFields)
 	case len(parts) != len(fields):
 		have := fmt.Sprintf("%d fields", len(parts))
 		if len(parts) < len(counts) {
 			have = counts[len(parts)]
 		}
-		return "", fmt.Errorf("has %s; want five: %s", have, wantFields)
+		return e, fmt.Errorf("has %s; want five: %s", have, wantFields)
 	}
-	for i, part := range parts {
-		for _, item := range strings.Split(part, ",") {
-			if err := fields[i].check(item); err != nil {
-				return "", err
-			}
+	var star [len(fields)]bool
+	for i, bits := range []*uint64{&e.minutes, &e.hours, &e.days, &e.months, &e.weekdays} {
+		if *bits, star[i], err = fields[i].parse(parts[i]); err != nil {
+			return e, err
 		}
 	}
-	last := len(fields) - 1
-	return strings.Join(append(append([]string{}, parts[:last]...), plainWeekdays(parts[last])), " "), nil
-}
-
-var parser = cron.NewParser(cron.Minute | cron.Hour | cron.Dom | cron.Month | cron.Dow | cron.Descriptor)
-
-// read parses an expression with the library. A panic of the library becomes an error.
-func read(normal string) (e Expression, err error) {
-	defer func() {
-		if r := recover(); r != nil {
-			e, err = Expression{}, fmt.Errorf("cannot be read: %v", r)
-		}
-	}()
-	schedule, err := parser.Parse(normal)
-	if err != nil {
-		return Expression{}, fmt.Errorf("cannot be read: %w", err)
-	}
-	spec, ok := schedule.(*cron.SpecSchedule)
-	if !ok {
-		return Expression{}, errors.New("is not a calendar expression")
-	}
-	const star = 1 << 63
-	return Expression{
-		minutes: spec.Minute &^ star, hours: spec.Hour &^ star, months: spec.Month &^ star,
-		days: spec.Dom &^ star, weekdays: spec.Dow &^ star,
-		either: spec.Dom&star == 0 && spec.Dow&star == 0,
-	}, nil
+	e.either = !star[dayOfMonth] && !star[weekday]
+	return e, nil
 }
 
 // never returns why no date ever matches; empty when one does. It can only be a day that the months
@@ -131,7 +102,7 @@ func (e Expression) never() string {
 	}
 	var days, months []string
 	for month := time.January; month <= time.December; month++ {
-		if e.months&(1<<month) == 0 {
+		if !has(e.months, int(month)) {
 			continue
 		}
 		months = append(months, month.String())
@@ -141,7 +112,7 @@ func (e Expression) never() string {
 		}
 	}
 	for day := 1; day <= 31; day++ {
-		if e.days&(1<<day) != 0 {
+		if has(e.days, day) {
 			days = append(days, strconv.Itoa(day))
 		}
 	}

@@ -53,7 +53,7 @@ func zones(t testing.TB) []*time.Location {
 // day, like real ones. Some run every minute.
 func randomExpression(r *rand.Rand) string {
 	if r.IntN(40) == 0 {
-		return descriptors[r.IntN(len(descriptors))]
+		return strings.Fields(wantDescriptors)[r.IntN(len(descriptors))]
 	}
 	texts := make([]string, len(fields))
 	for i, f := range fields {
