@@ -67,14 +67,9 @@ func environment(pid int) (map[string]string, error) {
 	return marks, nil
 }
 
-// marked returns every live process that was started for dir by any process of this user, with or
+// marked returns the chosen ones of the live processes that any process of this user has started, with or
 // without a record.
-func marked(dir string) ([]Record, error) {
-	return markedWhere(func(d string) bool { return d == dir })
-}
-
-// markedWhere returns every live process for whose directory chosen returns true.
-func markedWhere(chosen func(dir string) bool) ([]Record, error) {
+func marked(chosen func(Record) bool) ([]Record, error) {
 	entries, err := os.ReadDir("/proc")
 	if err != nil {
 		return nil, fmt.Errorf("list processes: %w", err)
@@ -91,17 +86,13 @@ func markedWhere(chosen func(dir string) bool) ([]Record, error) {
 		}
 		// Processes that end meanwhile or belong to other users cannot be read.
 		marks, err := environment(pid)
-		if err != nil || marks[envToken] == "" || !chosen(marks[envDir]) {
+		r := Record{Name: marks[envName], Token: marks[envToken], Dir: marks[envDir], PID: pid, BootID: boot}
+		if err != nil || r.Token == "" || !chosen(r) {
 			continue
 		}
-		ticks, err := startTicks(pid)
-		if err != nil {
-			continue
+		if r.StartTicks, err = startTicks(pid); err == nil {
+			found = append(found, r)
 		}
-		found = append(found, Record{
-			Name: marks[envName], Token: marks[envToken],
-			PID: pid, StartTicks: ticks, BootID: boot, Dir: marks[envDir],
-		})
 	}
 	return found, nil
 }

@@ -47,7 +47,7 @@ func Start(ctx context.Context, dir string, spec Spec, now time.Time) (Record, b
 	if err == nil && r.Digest == spec.digest() && r.Alive() {
 		return r, false, nil
 	}
-	if err := stopMarked(ctx, dir, replaceGrace, func(m Record) bool { return m.Name == spec.Name }); err != nil {
+	if err := stop(ctx, replaceGrace, func(m Record) bool { return m.Dir == dir && m.Name == spec.Name }); err != nil {
 		return Record{}, false, err
 	}
 	r, err = launch(dir, spec, now)
@@ -64,11 +64,11 @@ func StopAll(ctx context.Context, dir string, grace time.Duration, groups ...[]s
 		return err
 	}
 	for _, group := range groups {
-		if err := stopMarked(ctx, dir, grace, func(r Record) bool { return slices.Contains(group, r.Name) }); err != nil {
+		if err := stop(ctx, grace, func(r Record) bool { return r.Dir == dir && slices.Contains(group, r.Name) }); err != nil {
 			return err
 		}
 	}
-	return stopMarked(ctx, dir, grace, func(Record) bool { return true })
+	return stop(ctx, grace, func(r Record) bool { return r.Dir == dir })
 }
 
 // StopBelow kills every process of dir and of the directories below it. The directories need not
@@ -78,11 +78,7 @@ func StopBelow(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	records, err := markedWhere(func(d string) bool { return d == dir || strings.HasPrefix(d, dir+"/") })
-	if err != nil {
-		return err
-	}
-	return stop(ctx, records, 0)
+	return stop(ctx, 0, func(r Record) bool { return strings.HasPrefix(r.Dir+"/", dir+"/") })
 }
 
 // Running returns every live process that was started for dir, with or without a record.
@@ -91,20 +87,15 @@ func Running(dir string) ([]Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	return marked(dir)
+	return marked(func(r Record) bool { return r.Dir == dir })
 }
 
-// stopMarked stops the chosen processes of dir in parallel.
-func stopMarked(ctx context.Context, dir string, grace time.Duration, chosen func(Record) bool) error {
-	records, err := marked(dir)
+// stop stops the chosen processes in parallel.
+func stop(ctx context.Context, grace time.Duration, chosen func(Record) bool) error {
+	records, err := marked(chosen)
 	if err != nil {
 		return err
 	}
-	return stop(ctx, slices.DeleteFunc(records, func(r Record) bool { return !chosen(r) }), grace)
-}
-
-// stop stops all processes in parallel.
-func stop(ctx context.Context, records []Record, grace time.Duration) error {
 	results := make(chan error)
 	for _, r := range records {
 		go func() { results <- r.Stop(ctx, grace) }()
@@ -129,7 +120,8 @@ func launch(dir string, spec Spec, now time.Time) (Record, error) {
 	}
 	cmd := &exec.Cmd{
 		Path: spec.Path, Args: spec.Args, Dir: dir,
-		Env: append(unmarked(spec.Env), envDir+"="+dir, envName+"="+spec.Name, envToken+"="+r.Token),
+		// These marks replace inherited ones, because the last value of a variable counts.
+		Env: append(slices.Clone(spec.Env), envDir+"="+dir, envName+"="+spec.Name, envToken+"="+r.Token),
 		// The log is a file, not a pipe, so that the child does not depend on this process.
 		Stdout: log, Stderr: log,
 		SysProcAttr: &syscall.SysProcAttr{Setsid: true},
@@ -150,14 +142,6 @@ func launch(dir string, spec Spec, now time.Time) (Record, error) {
 	return r, err
 }
 
-// unmarked removes the marks of this package from an inherited environment.
-func unmarked(env []string) []string {
-	return slices.DeleteFunc(slices.Clone(env), func(entry string) bool {
-		name, _, _ := strings.Cut(entry, "=")
-		return name == envDir || name == envName || name == envToken
-	})
-}
-
 // openLog starts a new log and keeps one old one, so that a process that ends repeatedly does not
 // fill the disk.
 func openLog(dir, name string) (*os.File, error) {
@@ -173,17 +157,10 @@ func openLog(dir, name string) (*os.File, error) {
 }
 
 func prepare(dir string) (string, error) {
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return "", fmt.Errorf("create the directory of a process: %w", err)
-	}
-	dir, err := Canonical(dir)
-	if err != nil {
-		return "", err
-	}
 	for _, sub := range []string{recordDir, logDir} {
 		if err := os.MkdirAll(filepath.Join(dir, sub), 0o700); err != nil {
 			return "", fmt.Errorf("create the directory of a process: %w", err)
 		}
 	}
-	return dir, nil
+	return Canonical(dir)
 }
