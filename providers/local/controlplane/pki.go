@@ -1,12 +1,10 @@
 package controlplane
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"net/netip"
-	"os"
 	"path/filepath"
 	"reflect"
 	"time"
@@ -75,14 +73,9 @@ func ReadAuthorities(dir string) (*Authorities, error) {
 }
 
 func (k pki) load() (*Authorities, error) {
-	path := filepath.Join(k.dir, authoritiesFile)
-	data, err := os.ReadFile(path)
-	if err != nil {
-		return nil, fmt.Errorf("read the CA keys: %w", err)
-	}
 	var a Authorities
-	if err := json.Unmarshal(data, &a); err != nil {
-		return nil, fmt.Errorf("read the CA keys in %s: invalid JSON", path)
+	if err := process.ReadJSON(filepath.Join(k.dir, authoritiesFile), &a); err != nil {
+		return nil, fmt.Errorf("read the CA keys: %w", err)
 	}
 	return &a, nil
 }
@@ -95,11 +88,9 @@ func (k pki) issue(a *Authorities, cluster string, e Endpoint, now time.Time) (s
 		a.CA.Cert, a.CA.Key, a.FrontProxy.Cert, a.FrontProxy.Key, a.ServiceAccount.Cert, a.ServiceAccount.Key,
 		[]byte(cluster), []byte(e.String()), []byte(leavesForm),
 	)
-	if data, err := os.ReadFile(stamp); err == nil {
-		var have leaves
-		if json.Unmarshal(data, &have) == nil && have.Digest == inputs && have.NotAfter.Sub(now) > renewBefore {
-			return leavesVersion(have), nil
-		}
+	var have leaves
+	if process.ReadJSON(stamp, &have) == nil && have.Digest == inputs && have.NotAfter.Sub(now) > renewBefore {
+		return leavesVersion(have), nil
 	}
 	files, err := k.files(a, cluster, e, now)
 	if err != nil {

@@ -31,13 +31,9 @@ func statePath(dir string) string { return filepath.Join(dir, "plane.json") }
 
 // readState returns the state of the control plane in dir, or fs.ErrNotExist.
 func readState(dir string) (state, error) {
-	data, err := os.ReadFile(statePath(dir))
-	if err != nil {
-		return state{}, fmt.Errorf("read the state of the control plane: %w", err)
-	}
 	var s state
-	if err := json.Unmarshal(data, &s); err != nil {
-		return state{}, fmt.Errorf("read %s: %w", statePath(dir), err)
+	if err := process.ReadJSON(statePath(dir), &s); err != nil {
+		return state{}, fmt.Errorf("read the state of the control plane: %w", err)
 	}
 	return s, nil
 }

@@ -36,6 +36,18 @@ func WriteJSON(path string, value any) error {
 	return WriteFile(path, append(data, '\n'))
 }
 
+// ReadJSON reads a file that WriteJSON wrote. If it is missing, the error is fs.ErrNotExist.
+func ReadJSON(path string, into any) error {
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	if json.Unmarshal(data, into) != nil {
+		return fmt.Errorf("%s has invalid JSON", path) // the cause could quote a key
+	}
+	return nil
+}
+
 func writeRecord(r Record) error {
 	return WriteJSON(recordPath(r.Dir, r.Name), r)
 }

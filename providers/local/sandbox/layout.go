@@ -2,7 +2,6 @@ package sandbox
 
 import (
 	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -145,24 +144,19 @@ func InMemoryHosts(dir string) (public, private string) {
 // ErrNone means that there is no sandbox in the directory.
 var ErrNone = errors.New("no sandbox found")
 
-func (l layout) readSettings() (Settings, error) {
-	data, err := os.ReadFile(l.settings())
-	if errors.Is(err, fs.ErrNotExist) {
-		return Settings{}, fmt.Errorf("%w in %s; start one with 'refloat sandbox up'", ErrNone, l)
-	}
+// ReadSettings returns the settings with which the sandbox in a directory was started. Without a sandbox, they are
+// empty, and the error is ErrNone.
+func ReadSettings(dir string) (Settings, error) {
 	var s Settings
-	if err == nil {
-		err = json.Unmarshal(data, &s)
+	err := process.ReadJSON(layout(dir).settings(), &s)
+	if errors.Is(err, fs.ErrNotExist) {
+		return Settings{}, fmt.Errorf("%w in %s; start one with 'refloat sandbox up'", ErrNone, dir)
 	}
 	if err != nil {
-		return Settings{}, fmt.Errorf("read the settings of the sandbox: %s: %w", l.settings(), err)
+		return Settings{}, fmt.Errorf("read the settings of the sandbox: %w", err)
 	}
 	return s, nil
 }
-
-// ReadSettings returns the settings with which the sandbox in a directory was started. Without a sandbox, they are
-// empty, and the error is ErrNone.
-func ReadSettings(dir string) (Settings, error) { return layout(dir).readSettings() }
 
 func (l layout) writeSettings(s Settings) error {
 	return process.WriteJSON(l.settings(), s)

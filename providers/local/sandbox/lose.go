@@ -19,7 +19,7 @@ func LoseManagement(ctx context.Context, dir string) error {
 		return err
 	}
 	l := layout(dir)
-	s, err := l.readSettings()
+	s, err := ReadSettings(dir)
 	if err != nil {
 		return err
 	}

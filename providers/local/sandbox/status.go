@@ -40,7 +40,7 @@ func Inspect(dir string) (Status, error) {
 		return Status{}, err
 	}
 	l := layout(dir)
-	settings, err := l.readSettings()
+	settings, err := ReadSettings(dir)
 	if err != nil {
 		return Status{}, err
 	}

@@ -18,7 +18,7 @@ func Supervise(ctx context.Context, dir string, log logr.Logger) error {
 		return err
 	}
 	p := parts{layout: layout(dir), clock: clock.RealClock{}, log: log}
-	if p.settings, err = p.layout.readSettings(); err != nil {
+	if p.settings, err = ReadSettings(dir); err != nil {
 		return err
 	}
 	if len(p.settings.Controller) == 0 { // the process that called OpenPlanes looks after its clusters

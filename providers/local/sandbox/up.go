@@ -139,7 +139,7 @@ func (u *upper) steps() []step {
 }
 
 func (u *upper) programs(ctx context.Context) error {
-	before, _ := u.parts.layout.readSettings() // a new sandbox has none
+	before, _ := ReadSettings(u.parts.layout.dir()) // a new sandbox has none
 	kubeadm := u.options.Kubeadm || len(before.Binaries.Providers) > 0
 	has, wanted := before.Binaries.Version, u.options.Version
 	if has != "" && wanted != "" && !assets.Fits(has, wanted) {

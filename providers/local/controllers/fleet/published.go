@@ -1,7 +1,6 @@
 package fleet
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -53,11 +52,7 @@ func (f *Fleet) Published() (all []Published, err error) {
 }
 
 func (f *Fleet) readPublished(path string) (p Published, err error) {
-	data, err := os.ReadFile(path)
-	if err != nil {
-		return p, err
-	}
-	if err := json.Unmarshal(data, &p); err != nil {
+	if err := process.ReadJSON(path, &p); err != nil {
 		return p, err
 	}
 	p.Authorities, err = controlplane.ReadAuthorities(f.planeDirectory(p.Cluster))
