@@ -46,8 +46,6 @@ type Options struct {
 	// SkipNameValidation allows a second manager with the same controllers in one process, for
 	// tests.
 	SkipNameValidation bool
-	// Clock is the real clock if nil.
-	Clock clock.WithTicker
 	// Log is the logger of the fleet and its helpers. Reconcilers use the logger of the manager.
 	Log logr.Logger
 }
@@ -66,18 +64,15 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if o.StateDir == "" {
 		return errors.New("set up the local provider: the state directory is required")
 	}
-	if o.Clock == nil {
-		o.Clock = clock.RealClock{}
-	}
 	// This client reads single Secrets by name. A cache would contain all of them.
 	direct, err := ctrlopts.Direct(mgr, nil)
 	if err != nil {
 		return fmt.Errorf("set up the local provider: %w", err)
 	}
 	if o.Driver == nil {
-		o.Driver = &fleet.Real{Binaries: o.Binaries, Nodes: o.Nodes, AuditPolicy: o.AuditPolicy, Clock: o.Clock, Log: o.Log}
+		o.Driver = &fleet.Real{Binaries: o.Binaries, Nodes: o.Nodes, AuditPolicy: o.AuditPolicy, Log: o.Log}
 	}
-	planes := fleet.New(fleet.Options{StateDir: o.StateDir, Clock: o.Clock, Log: o.Log, Driver: o.Driver})
+	planes := fleet.New(fleet.Options{StateDir: o.StateDir, Log: o.Log, Driver: o.Driver})
 	if err := mgr.Add(planes); err != nil {
 		return fmt.Errorf("set up the local provider: %w", err)
 	}
@@ -90,7 +85,7 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if o.Binaries.Providers[assets.DevInfrastructure] == "" {
 		return nil
 	}
-	return inmemory.Setup(ctx, mgr, planes, o.InMemory, o.Clock)
+	return inmemory.Setup(ctx, mgr, planes, o.InMemory, clock.RealClock{})
 }
 
 func (o Options) controller() controller.Options {
@@ -122,6 +117,6 @@ func setupControlPlanes(mgr ctrl.Manager, o Options, planes Planes, direct clien
 		WatchesRawSource(planeEvents(planes, c, localControlPlaneKind)).
 		WithOptions(o.controller()).
 		Complete(&controlPlaneReconciler{
-			client: c, direct: direct, planes: planes, clock: o.Clock, version: cmp.Or(o.Binaries.Version, assets.KubernetesVersion),
+			client: c, direct: direct, planes: planes, clock: clock.RealClock{}, version: cmp.Or(o.Binaries.Version, assets.KubernetesVersion),
 		})
 }

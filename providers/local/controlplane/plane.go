@@ -37,7 +37,7 @@ func (p *Plane) AdminConfig() *rest.Config { return rest.CopyConfig(p.admin) }
 
 // Kubeconfig returns a kubeconfig with a new client certificate for u.
 func (p *Plane) Kubeconfig(u User) ([]byte, error) {
-	return KubeconfigFor(p.authorities, p.options.Name, p.endpoint, u, p.options.Clock.Now())
+	return KubeconfigFor(p.authorities, p.options.Name, p.endpoint, u, time.Now())
 }
 
 // Healthy returns nil if every component runs and the API server is ready. Otherwise, it returns

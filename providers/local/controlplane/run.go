@@ -27,7 +27,7 @@ func (p *Plane) Run(ctx context.Context) error {
 // keep keeps one component running.
 func (p *Plane) keep(ctx context.Context, name string) error {
 	log := p.options.Log.WithValues("plane", p.options.Name, "component", name)
-	return KeepRunning(ctx, p.options.Clock, log, func() error {
+	return KeepRunning(ctx, clock.RealClock{}, log, func() error {
 		r, started, err := p.ensure(ctx, name)
 		if err != nil {
 			return fmt.Errorf("control plane %s: %w", p.options.Name, err)

@@ -13,7 +13,6 @@ import (
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/process"
@@ -57,9 +56,6 @@ func (o *Options) complete() error {
 	if len(o.ServiceRanges) == 0 {
 		o.ServiceRanges = []string{ServiceRange}
 	}
-	if o.Clock == nil {
-		o.Clock = clock.RealClock{}
-	}
 	return nil
 }
 
@@ -89,7 +85,7 @@ func open(ctx context.Context, o Options) (*Plane, error) {
 		}
 	}
 	p := &Plane{options: o, endpoint: endpoint}
-	now := o.Clock.Now()
+	now := time.Now()
 	if p.authorities, err = keys.authorities(o.Name, o.Authorities, now); err != nil {
 		return nil, err
 	}
@@ -146,14 +142,14 @@ func (p *Plane) ensure(ctx context.Context, name string) (process.Record, bool, 
 	if name == apiServer && isBroken(p.options.Dir) {
 		return process.Record{}, false, errBroken
 	}
-	return process.Start(ctx, p.options.Dir, p.specs.of(name), p.options.Clock.Now())
+	return process.Start(ctx, p.options.Dir, p.specs.of(name), time.Now())
 }
 
 // bringUp starts the components in the fastest order: the API server when etcd accepts connections,
 // the controller manager when the API server is ready, and all others when the API server answers
 // at all.
 func (p *Plane) bringUp(ctx context.Context) error {
-	began := p.options.Clock.Now()
+	began := time.Now()
 	ctx, cancel := context.WithCancelCause(ctx)
 	group, watch := errgroup.WithContext(ctx)
 	start := func(name string) error {
@@ -181,7 +177,7 @@ func (p *Plane) bringUp(ctx context.Context) error {
 	_ = group.Wait()
 	if err == nil {
 		p.options.Log.V(1).Info("The control plane is ready", "plane", p.options.Name,
-			"endpoint", p.endpoint.String(), "took", p.options.Clock.Since(began).String())
+			"endpoint", p.endpoint.String(), "took", time.Since(began).String())
 	}
 	return err
 }

@@ -11,7 +11,6 @@ import (
 	"strconv"
 
 	"github.com/go-logr/logr"
-	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/process"
@@ -80,8 +79,6 @@ type Options struct {
 	// process. Higher values use less processor time and more memory.
 	GOGC int
 	Log  logr.Logger
-	// Clock is the real clock if nil.
-	Clock clock.WithTicker
 }
 
 // Status is the status of a control plane, from the records in its directory.

@@ -14,7 +14,6 @@ import (
 	"strings"
 
 	"github.com/go-logr/logr"
-	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/local/assets"
@@ -33,14 +32,13 @@ var AuditPolicy []byte
 type parts struct {
 	layout   layout
 	settings Settings
-	clock    clock.WithTicker
 	log      logr.Logger
 }
 
 func (p parts) management() controlplane.Options {
 	o := controlplane.Options{
 		Dir: p.layout.management(), Name: "refloat-sandbox", Role: controlplane.Management,
-		Binaries: p.settings.Binaries, Log: p.log, Clock: p.clock,
+		Binaries: p.settings.Binaries, Log: p.log,
 	}
 	if p.settings.Audit {
 		o.AuditPolicy = AuditPolicy

@@ -7,7 +7,6 @@ import (
 	"os"
 	"time"
 
-	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
@@ -38,7 +37,7 @@ func OpenPlanes(ctx context.Context, o Options) (*Planes, error) {
 		return nil, err
 	}
 	binaries := u.parts.settings.Binaries
-	driver := &fleet.Real{Binaries: binaries, Clock: u.options.Clock, Log: logr.Discard()}
+	driver := &fleet.Real{Binaries: binaries}
 	if os.Getenv("GOGC") == "" { // large CRDs keep the API server collecting: this saves a tenth of its time, for 300 MiB
 		driver.GOGC = 200
 	}
@@ -49,7 +48,7 @@ func OpenPlanes(ctx context.Context, o Options) (*Planes, error) {
 		driver.Nodes.Path, driver.Nodes.Env = o.Provider[0], u.parts.environment() // only the provider's program can run nodes
 	}
 	p := &Planes{Version: binaries.Version, containers: o.Nodes != nil, changed: make(chan struct{}, 1)}
-	p.fleet = fleet.New(fleet.Options{StateDir: u.parts.layout.dir(), Driver: driver, Log: logr.Discard()})
+	p.fleet = fleet.New(fleet.Options{StateDir: u.parts.layout.dir(), Driver: driver})
 	p.fleet.Listen(func(types.NamespacedName) {
 		select {
 		case p.changed <- struct{}{}:

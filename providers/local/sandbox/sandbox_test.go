@@ -70,7 +70,6 @@ func options(t *testing.T, dir string) Options {
 		Provider:   []string{program, "play-controller"},
 		Supervisor: []string{program, "play-supervisor", dir},
 		Line:       func(line string) { t.Log(line) },
-		Log:        logr.Discard(),
 	}
 }
 

@@ -27,7 +27,7 @@ const (
 // start starts a part, unless it runs, and waits until it is ready. If it ends meanwhile, start
 // returns an error with the end of its log.
 func (p parts) start(ctx context.Context, part part) error {
-	r, _, err := process.Start(ctx, p.layout.dir(), part.spec, p.clock.Now())
+	r, _, err := process.Start(ctx, p.layout.dir(), part.spec, time.Now())
 	if err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package sandbox
 
 import (
 	"context"
+	"time"
 
 	"github.com/go-logr/logr"
 	"golang.org/x/sync/errgroup"
@@ -17,7 +18,7 @@ func Supervise(ctx context.Context, dir string, log logr.Logger) error {
 	if err != nil {
 		return err
 	}
-	p := parts{layout: layout(dir), clock: clock.RealClock{}, log: log}
+	p := parts{layout: layout(dir), log: log}
 	if p.settings, err = ReadSettings(dir); err != nil {
 		return err
 	}
@@ -27,7 +28,7 @@ func Supervise(ctx context.Context, dir string, log logr.Logger) error {
 	}
 	group, ctx := errgroup.WithContext(ctx)
 	group.Go(func() error {
-		return controlplane.KeepRunning(ctx, p.clock, log.WithValues("part", "management"), func() error {
+		return controlplane.KeepRunning(ctx, clock.RealClock{}, log.WithValues("part", "management"), func() error {
 			plane, err := controlplane.Start(ctx, p.management())
 			if err != nil {
 				return err
@@ -41,7 +42,7 @@ func Supervise(ctx context.Context, dir string, log logr.Logger) error {
 	}
 	for name, describe := range all {
 		group.Go(func() error {
-			return controlplane.KeepRunning(ctx, p.clock, log.WithValues("part", name), func() error { return p.run(ctx, describe) })
+			return controlplane.KeepRunning(ctx, clock.RealClock{}, log.WithValues("part", name), func() error { return p.run(ctx, describe) })
 		})
 	}
 	return group.Wait()
@@ -53,7 +54,7 @@ func (p parts) run(ctx context.Context, describe func(context.Context) (part, er
 	if err != nil {
 		return err
 	}
-	r, started, err := process.Start(ctx, p.layout.dir(), part.spec, p.clock.Now())
+	r, started, err := process.Start(ctx, p.layout.dir(), part.spec, time.Now())
 	if err != nil {
 		return err
 	}

@@ -8,10 +8,8 @@ import (
 	"os"
 	"time"
 
-	"github.com/go-logr/logr"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/assets"
@@ -56,9 +54,7 @@ type Options struct {
 	// of the step. It can be nil.
 	Progress func(step string) (done func(error))
 	// Line is called with lines for users during long steps. It can be nil.
-	Line  func(string)
-	Clock clock.WithTicker
-	Log   logr.Logger
+	Line func(string)
 }
 
 // Up starts or repairs the sandbox, and returns when the controller is ready. Parts that run with
@@ -70,9 +66,6 @@ func Up(ctx context.Context, o Options) error {
 
 // start claims the directory of a sandbox, and carries out some steps.
 func start(ctx context.Context, o Options, steps func(*upper) []step) (*upper, error) {
-	if o.Clock == nil {
-		o.Clock = clock.RealClock{}
-	}
 	dir, err := process.Canonical(o.Dir)
 	if err != nil {
 		return nil, err
@@ -89,7 +82,7 @@ func start(ctx context.Context, o Options, steps func(*upper) []step) (*upper, e
 		return nil, fmt.Errorf("start the sandbox: %w", err)
 	}
 	defer lock.Release()
-	u := &upper{options: o, parts: parts{layout: l, clock: o.Clock, log: o.Log}}
+	u := &upper{options: o, parts: parts{layout: l}}
 	for _, s := range steps(u) {
 		if err := o.step(s.name, func() error { return s.do(ctx) }); err != nil {
 			return nil, err
@@ -156,7 +149,7 @@ func (u *upper) programs(ctx context.Context) error {
 	}
 	binaries, err := assets.Get(ctx, assets.Options{
 		Version: cmp.Or(has, wanted), From: u.options.From, Kubeadm: kubeadm, Containers: containers != nil,
-		Progress: u.options.line, Clock: u.options.Clock,
+		Progress: u.options.line,
 	})
 	if err != nil {
 		return err
@@ -180,7 +173,7 @@ func (u *upper) management(ctx context.Context) (err error) {
 	if u.plane, err = controlplane.Start(ctx, u.parts.management()); err != nil {
 		return fmt.Errorf("start the management plane: %w", err)
 	}
-	now, l := u.options.Clock.Now(), u.parts.layout
+	now, l := time.Now(), u.parts.layout
 	if err := keepKubeconfig(l.kubeconfig(), u.plane, controlplane.Admin, now); err != nil {
 		return err
 	}
@@ -253,7 +246,7 @@ func (u *upper) supervisor(ctx context.Context) error {
 	argv := u.options.Supervisor
 	_, _, err := process.Start(ctx, u.parts.layout.dir(), process.Spec{
 		Name: Supervisor, Path: argv[0], Args: argv, Env: u.parts.environment(), Inputs: digestOf(u.parts.layout.settings()),
-	}, u.options.Clock.Now())
+	}, time.Now())
 	return err
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/go-logr/logr"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/controllers/workload"
@@ -55,9 +54,8 @@ type Real struct {
 	Nodes       process.Spec
 	AuditPolicy []byte
 	// GOGC is as in controlplane.Options.
-	GOGC  int
-	Clock clock.WithTicker
-	Log   logr.Logger
+	GOGC int
+	Log  logr.Logger
 }
 
 // Reserve implements Driver.
@@ -89,7 +87,7 @@ func (r *Real) Start(ctx context.Context, dir, name string, want Want) (Plane, e
 	plane, err := controlplane.Start(ctx, controlplane.Options{
 		Dir: dir, Name: name, Role: role, Early: true, Nodes: r.Nodes, ServiceRanges: want.ServiceRanges,
 		Binaries: r.Binaries, Authorities: want.Authorities, AuditPolicy: r.AuditPolicy, GOGC: r.GOGC,
-		Clock: r.Clock, Log: r.Log.WithValues("cluster", name),
+		Log: r.Log.WithValues("cluster", name),
 	})
 	if err != nil {
 		return nil, err // return a nil interface, not a nil *Plane in it
