@@ -88,7 +88,7 @@ func (s *clusterSecrets) kubeconfig(
 		return time.Time{}, err
 	}
 	if found != nil {
-		if renewAt, err := checkKubeconfig(found.Data[secret.KubeconfigDataName], a, e); err == nil && now.Before(renewAt) {
+		if renewAt := controlplane.RenewalOf(found.Data[secret.KubeconfigDataName], a, e); now.Before(renewAt) {
 			return renewAt, s.adopt(ctx, found)
 		}
 	}
@@ -96,10 +96,11 @@ func (s *clusterSecrets) kubeconfig(
 	if err != nil {
 		return time.Time{}, fmt.Errorf("create the kubeconfig of cluster %s: %w", s.key, err)
 	}
-	if err := s.writeKubeconfig(ctx, found, data); err != nil {
-		return time.Time{}, err
+	renewAt := controlplane.RenewalOf(data, a, e)
+	if renewAt.IsZero() {
+		return renewAt, fmt.Errorf("%w %s-ca: its certificate is not that of a CA", errSecret, s.key)
 	}
-	return checkKubeconfig(data, a, e)
+	return renewAt, s.writeKubeconfig(ctx, found, data)
 }
 
 func (s *clusterSecrets) writeKubeconfig(ctx context.Context, found *corev1.Secret, data []byte) error {

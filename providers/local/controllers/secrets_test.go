@@ -52,8 +52,8 @@ func TestKubeconfigIsRenewed(t *testing.T) {
 			if again := slices.ContainsFunc(b.events, func(e string) bool { return strings.HasSuffix(e, "*v1.Secret one-kubeconfig") }); again != test.again {
 				t.Errorf("written again: %v, want %v", again, test.again)
 			}
-			if _, err := checkKubeconfig(after.Data["value"], b.planes.want.Authorities, controlplane.Endpoint{Host: "127.0.0.1", Port: port}); err != nil {
-				t.Errorf("invalid kubeconfig: %v", err)
+			if controlplane.RenewalOf(after.Data["value"], b.planes.want.Authorities, controlplane.Endpoint{Host: "127.0.0.1", Port: port}).IsZero() {
+				t.Error("the kubeconfig gives no access")
 			}
 			checkClusterSecret(t, after)
 		})

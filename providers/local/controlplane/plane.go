@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -38,6 +39,18 @@ func (p *Plane) AdminConfig() *rest.Config { return rest.CopyConfig(p.admin) }
 // Kubeconfig returns a kubeconfig with a new client certificate for u.
 func (p *Plane) Kubeconfig(u User) ([]byte, error) {
 	return KubeconfigFor(p.authorities, p.options.Name, p.endpoint, u, time.Now())
+}
+
+// KeepKubeconfig writes a kubeconfig for u to a file, unless the existing one still works.
+func (p *Plane) KeepKubeconfig(path string, u User) error {
+	if old, err := os.ReadFile(path); err == nil && time.Now().Before(RenewalOf(old, p.authorities, p.endpoint)) {
+		return nil
+	}
+	data, err := p.Kubeconfig(u)
+	if err != nil {
+		return err
+	}
+	return process.WriteFile(path, data)
 }
 
 // Healthy returns nil if every component runs and the API server is ready. Otherwise, it returns

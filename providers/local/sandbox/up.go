@@ -173,14 +173,13 @@ func (u *upper) management(ctx context.Context) (err error) {
 	if u.plane, err = controlplane.Start(ctx, u.parts.management()); err != nil {
 		return fmt.Errorf("start the management plane: %w", err)
 	}
-	now, l := time.Now(), u.parts.layout
-	if err := keepKubeconfig(l.kubeconfig(), u.plane, controlplane.Admin, now); err != nil {
+	if err := u.plane.KeepKubeconfig(u.parts.layout.kubeconfig(), controlplane.Admin); err != nil {
 		return err
 	}
 	if u.options.ControllerUser.Name == "" {
 		return nil
 	}
-	return keepKubeconfig(l.controllerKubeconfig(), u.plane, u.options.ControllerUser, now)
+	return u.plane.KeepKubeconfig(u.parts.layout.controllerKubeconfig(), u.options.ControllerUser)
 }
 
 func (u *upper) definitions(ctx context.Context) error {
