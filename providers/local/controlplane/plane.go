@@ -71,11 +71,11 @@ func (p *Plane) Healthy(ctx context.Context) error {
 	return nil
 }
 
-// notReadyError is the answer of an API server that runs but is not ready.
+// notReadyError is the answer of a server that runs but is not ready.
 type notReadyError struct{ status, body string }
 
 func (e *notReadyError) Error() string {
-	return fmt.Sprintf("the API server is not ready: %s: %s", e.status, e.body)
+	return fmt.Sprintf("the server is not ready: %s: %s", e.status, e.body)
 }
 
 // probeTimeout is the time limit of one request to /readyz.
@@ -83,13 +83,18 @@ const probeTimeout = 5 * time.Second
 
 // ready checks /readyz. The query can exclude checks.
 func (p *Plane) ready(ctx context.Context, query string) error {
+	return Ready(ctx, p.prober, p.endpoint.String()+"/readyz"+query)
+}
+
+// Ready returns nil if a server answers a request for its health with 200.
+func Ready(ctx context.Context, client *http.Client, url string) error {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, p.endpoint.String()+"/readyz"+query, nil)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
 		return err
 	}
-	response, err := p.prober.Do(request)
+	response, err := client.Do(request)
 	if err != nil {
 		return err
 	}

@@ -41,7 +41,7 @@ func (p parts) start(ctx context.Context, part part) error {
 	url := "http://" + net.JoinHostPort("127.0.0.1", strconv.Itoa(part.health)) + "/readyz"
 	var last error
 	err = wait.PollUntilContextTimeout(ctx, readyEvery, readyTimeout, true, func(ctx context.Context) (bool, error) {
-		last = ready(ctx, url)
+		last = controlplane.Ready(ctx, http.DefaultClient, url)
 		return last == nil, nil
 	})
 	if cause := context.Cause(ctx); cause != nil {
@@ -49,22 +49,6 @@ func (p parts) start(ctx context.Context, part part) error {
 	}
 	if err != nil {
 		return fmt.Errorf("%s was not ready within %s (log: %s): %w", r.Name, text.Duration(readyTimeout), r.LogPath(), last)
-	}
-	return nil
-}
-
-func ready(ctx context.Context, url string) error {
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
-	if err != nil {
-		return err
-	}
-	response, err := http.DefaultClient.Do(request)
-	if err != nil {
-		return err
-	}
-	defer response.Body.Close()
-	if response.StatusCode != http.StatusOK {
-		return fmt.Errorf("/readyz returned %s", response.Status)
 	}
 	return nil
 }
