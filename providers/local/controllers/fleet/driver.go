@@ -34,7 +34,7 @@ type Driver interface {
 type Plane interface {
 	// Healthy returns the problem of the control plane, or nil.
 	Healthy(ctx context.Context) error
-	// Run supervises the processes until ctx ends. Then it leaves them running.
+	// Run supervises the processes until ctx ends. Then it leaves them running. If it returns earlier, it returns an error.
 	Run(ctx context.Context) error
 	// AdminConfig returns a configuration with all rights.
 	AdminConfig() *rest.Config

@@ -166,13 +166,17 @@ func (f *Fleet) Ensure(key types.NamespacedName, want Want) error {
 	return nil
 }
 
+// member returns nil for a control plane that was not requested.
+func (f *Fleet) member(key types.NamespacedName) *member {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.members[key]
+}
+
 // Observe returns the last observation of a control plane.
 func (f *Fleet) Observe(key types.NamespacedName) Observation {
-	f.mu.Lock()
-	m := f.members[key]
-	f.mu.Unlock()
 	seen := Observation{Phase: Absent}
-	if m != nil {
+	if m := f.member(key); m != nil {
 		seen = m.observe()
 	}
 	seen.Served = f.served(key)
@@ -181,10 +185,7 @@ func (f *Fleet) Observe(key types.NamespacedName) Observation {
 
 // SetNodes sets the nodes of a cluster. It has no effect before Ensure.
 func (f *Fleet) SetNodes(key types.NamespacedName, pool workload.Pool) {
-	f.mu.Lock()
-	m := f.members[key]
-	f.mu.Unlock()
-	if m != nil {
+	if m := f.member(key); m != nil {
 		m.setNodes(pool)
 	}
 }
@@ -217,9 +218,7 @@ func (f *Fleet) Purge(ctx context.Context, key types.NamespacedName) error {
 // dismiss ends the supervision of a control plane, so that nothing restarts its processes during
 // Purge.
 func (f *Fleet) dismiss(ctx context.Context, key types.NamespacedName) error {
-	f.mu.Lock()
-	m := f.members[key]
-	f.mu.Unlock()
+	m := f.member(key)
 	if m == nil {
 		return nil
 	}

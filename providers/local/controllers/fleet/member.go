@@ -2,7 +2,6 @@ package fleet
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -103,12 +102,8 @@ func (m *member) start() (Plane, error) {
 		return nil, err
 	}
 	dir := m.fleet.planeDirectory(m.key)
-	endpoint, err := m.fleet.options.Driver.Reserve(ctx, dir, m.want.Port)
-	if err != nil {
+	if _, err := m.fleet.options.Driver.Reserve(ctx, dir, m.want.Port); err != nil {
 		return nil, fmt.Errorf("reserve port %d: %w", m.want.Port, err)
-	}
-	if endpoint.Port != m.want.Port {
-		return nil, fmt.Errorf("reserve port %d: the data directory has port %d", m.want.Port, endpoint.Port)
 	}
 	plane, err := m.fleet.options.Driver.Start(ctx, dir, m.key.Name, m.want)
 	if err != nil {
@@ -129,22 +124,10 @@ func (m *member) prepare(helpers Helpers) error {
 // serve supervises and probes the control plane and runs its helpers until the member ends.
 func (m *member) serve(plane Plane, helpers Helpers) error {
 	group, ctx := errgroup.WithContext(m.ctx)
-	group.Go(func() error { return endedEarly(ctx, plane.Run(ctx)) })
+	group.Go(func() error { return plane.Run(ctx) })
 	group.Go(func() error { return m.probe(ctx, plane) })
 	group.Go(func() error { return m.help(ctx, helpers) })
 	return group.Wait()
-}
-
-// endedEarly returns an error if the supervision ended before ctx, so that the control plane is started
-// again.
-func endedEarly(ctx context.Context, err error) error {
-	switch {
-	case ctx.Err() != nil:
-		return nil
-	case err == nil:
-		return errors.New("supervision ended unexpectedly")
-	}
-	return fmt.Errorf("supervision: %w", err)
 }
 
 // completing is how long a control plane can take to start all of its processes after the API
@@ -176,35 +159,18 @@ func (m *member) probe(ctx context.Context, plane Plane) error {
 // help runs the helpers. They end if the API server was unreachable for too long, and are then
 // started again.
 func (m *member) help(ctx context.Context, helpers Helpers) error {
-	for {
-		err := helpers.Run(ctx)
-		if ctx.Err() != nil {
-			return nil
-		}
-		m.fleet.options.Log.Error(err, "the helpers of a cluster ended and are restarted", "cluster", m.key.String())
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-m.fleet.options.Clock.After(firstPause):
-		}
-	}
+	log := m.fleet.options.Log.WithValues("cluster", m.key.String(), "component", "helpers")
+	return controlplane.KeepRunning(ctx, m.fleet.options.Clock, log, func() error { return helpers.Run(ctx) })
 }
 
 func (m *member) set(phase Phase, problem error) {
 	m.mu.Lock()
-	changed := m.seen.Phase != phase || text(m.seen.Problem) != text(problem)
+	changed := m.seen.Phase != phase || fmt.Sprint(m.seen.Problem) != fmt.Sprint(problem)
 	m.seen.Phase, m.seen.Problem = phase, problem
 	m.mu.Unlock()
 	if changed {
 		m.changed()
 	}
-}
-
-func text(err error) string {
-	if err == nil {
-		return ""
-	}
-	return err.Error()
 }
 
 func (m *member) changed() { m.fleet.announce(m.key) }
