@@ -14,7 +14,6 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
-	capikubeconfig "sigs.k8s.io/cluster-api/util/kubeconfig"
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -64,11 +63,7 @@ func (s *clusterSecrets) lookupOrSave(ctx context.Context, purpose secret.Purpos
 		return err
 	}
 	if found == nil {
-		fresh := s.make(purpose, map[string][]byte{secret.TLSCrtDataName: pair.Cert, secret.TLSKeyDataName: pair.Key})
-		if err := s.client.Create(ctx, fresh); err != nil {
-			return fmt.Errorf("create Secret %s/%s: %w", fresh.Namespace, fresh.Name, err)
-		}
-		return nil
+		return s.create(ctx, purpose, map[string][]byte{secret.TLSCrtDataName: pair.Cert, secret.TLSKeyDataName: pair.Key})
 	}
 	pair.Cert, pair.Key = found.Data[secret.TLSCrtDataName], found.Data[secret.TLSKeyDataName]
 	if len(pair.Cert) == 0 || len(pair.Key) == 0 {
@@ -104,18 +99,15 @@ func (s *clusterSecrets) kubeconfig(
 }
 
 func (s *clusterSecrets) writeKubeconfig(ctx context.Context, found *corev1.Secret, data []byte) error {
-	fresh := capikubeconfig.GenerateSecretWithOwner(s.key, data, s.owner)
+	fresh := map[string][]byte{secret.KubeconfigDataName: data}
 	if found == nil {
-		if err := s.client.Create(ctx, fresh); err != nil {
-			return fmt.Errorf("create Secret %s/%s: %w", fresh.Namespace, fresh.Name, err)
-		}
-		return nil
+		return s.create(ctx, secret.Kubeconfig, fresh)
 	}
-	if found.Type != fresh.Type {
+	if found.Type != clusterv1.ClusterSecretType {
 		return fmt.Errorf("%w %s/%s: the type is %s, expected %s; delete the Secret, and it is recreated", errSecret,
-			found.Namespace, found.Name, found.Type, fresh.Type)
+			found.Namespace, found.Name, found.Type, clusterv1.ClusterSecretType)
 	}
-	found.Data = fresh.Data
+	found.Data = fresh
 	s.claim(found)
 	if err := s.client.Update(ctx, found); err != nil {
 		return fmt.Errorf("update Secret %s/%s: %w", found.Namespace, found.Name, err)
@@ -194,8 +186,8 @@ func (s *clusterSecrets) get(ctx context.Context, purpose secret.Purpose) (*core
 	return found, nil
 }
 
-func (s *clusterSecrets) make(purpose secret.Purpose, data map[string][]byte) *corev1.Secret {
-	return &corev1.Secret{
+func (s *clusterSecrets) create(ctx context.Context, purpose secret.Purpose, data map[string][]byte) error {
+	fresh := &corev1.Secret{
 		Namespace:       s.key.Namespace,
 		Name:            secret.Name(s.key.Name, purpose),
 		Labels:          map[string]string{clusterv1.ClusterNameLabel: s.key.Name},
@@ -203,4 +195,8 @@ func (s *clusterSecrets) make(purpose secret.Purpose, data map[string][]byte) *c
 		Type:            clusterv1.ClusterSecretType,
 		Data:            data,
 	}
+	if err := s.client.Create(ctx, fresh); err != nil {
+		return fmt.Errorf("create Secret %s/%s: %w", fresh.Namespace, fresh.Name, err)
+	}
+	return nil
 }

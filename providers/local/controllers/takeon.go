@@ -20,10 +20,7 @@ func takeOn(ctx context.Context, c client.Client, o client.Object, finalizer str
 	if !o.GetDeletionTimestamp().IsZero() {
 		return false, nil
 	}
-	before, ok := o.DeepCopyObject().(client.Object)
-	if !ok {
-		return false, fmt.Errorf("copy %T: the copy is not an object", o)
-	}
+	before := o.DeepCopyObject().(client.Object)
 	changed := controllerutil.AddFinalizer(o, finalizer)
 	if simulated := strconv.FormatBool(!containers); o.GetLabels()[keys.LabelSimulated] != simulated {
 		o.SetLabels(labels.Merge(o.GetLabels(), labels.Set{keys.LabelSimulated: simulated}))

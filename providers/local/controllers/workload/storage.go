@@ -12,11 +12,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -75,9 +72,8 @@ func setupStorage(mgr ctrl.Manager, o Options) error {
 		data = disk(o.Volumes)
 	}
 	err := ctrl.NewControllerManagedBy(mgr).Named("local-claims").
-		For(&corev1.PersistentVolumeClaim{}, builder.WithPredicates(unbound())).
-		Watches(&storagev1.StorageClass{}, handler.EnqueueRequestsFromMapFunc(claimsOfClass(mgr.GetClient())),
-			builder.WithPredicates(onlyCreation())).
+		For(&corev1.PersistentVolumeClaim{}).
+		Watches(&storagev1.StorageClass{}, handler.EnqueueRequestsFromMapFunc(claimsOfClass(mgr.GetClient()))).
 		Complete(&claimReconciler{client: mgr.GetClient(), disk: data})
 	if err != nil {
 		return err
@@ -87,26 +83,12 @@ func setupStorage(mgr ctrl.Manager, o Options) error {
 		Complete(&volumeReconciler{client: mgr.GetClient(), disk: data})
 }
 
-func unbound() predicate.Predicate {
-	return predicate.NewPredicateFuncs(func(o client.Object) bool {
-		claim, ok := o.(*corev1.PersistentVolumeClaim)
-		return ok && claim.Spec.VolumeName == ""
-	})
-}
-
-func onlyCreation() predicate.Predicate {
-	return predicate.Funcs{
-		UpdateFunc: func(event.UpdateEvent) bool { return false },
-		DeleteFunc: func(event.DeleteEvent) bool { return false },
-	}
-}
-
 // claimsOfClass returns the claims that wait for a storage class.
 func claimsOfClass(c client.Client) handler.MapFunc {
 	return func(ctx context.Context, class client.Object) []reconcile.Request {
 		var claims corev1.PersistentVolumeClaimList
 		if err := c.List(ctx, &claims); err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "list claims of a new storage class", "class", class.GetName())
+			ctrl.LoggerFrom(ctx).Error(err, "list the claims of a storage class", "class", class.GetName())
 			return nil
 		}
 		return ctrlopts.Requests(claims.Items, func(claim *corev1.PersistentVolumeClaim) bool {
