@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	rbacv1ac "k8s.io/client-go/applyconfigurations/rbac/v1"
-	"k8s.io/client-go/kubernetes"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	rbacv1client "k8s.io/client-go/kubernetes/typed/rbac/v1"
 	"k8s.io/client-go/rest"
@@ -134,9 +133,7 @@ func (l *tokenIssuer) ensure(ctx context.Context, rbac rbacv1client.RbacV1Interf
 
 // await waits until the API server applies new rights.
 func (l *tokenIssuer) await(ctx context.Context, limited *rest.Config) error {
-	bounded := rest.CopyConfig(limited)
-	bounded.Timeout = probeTimeout
-	account, err := kubernetes.NewForConfig(bounded)
+	account, err := probeClient(limited)
 	if err != nil {
 		return err
 	}

@@ -70,8 +70,7 @@ func claimsOf(sources []Source, own string) (all []claim) {
 			// Templates of a ClusterClass contain only placeholders for addresses, because its patches
 			// replace them for each cluster.
 			placeholder := c.addresses() && (strings.HasSuffix(gvk.Kind, "ClusterTemplate") || loopback(c.value))
-			named := func(s Source) bool { return s.Object.GetKind() == "Secret" && s.Object.GetName() == c.value }
-			if at := slices.IndexFunc(sources, named); at >= 0 && c.confidential() {
+			if at := indexOf(sources, "Secret", c.value); at >= 0 && c.confidential() {
 				c.content = []any{sources[at].Object.Object["data"], sources[at].Object.Object["stringData"]}
 			}
 			if ours := own != "" && c.content == nil && strings.Contains(c.scope+"/"+c.value, own); !placeholder && !ours {

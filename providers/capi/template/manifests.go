@@ -225,7 +225,11 @@ func hasAnnotation(u *unstructured.Unstructured, key string) bool {
 
 // IndexOf returns the position of an object among those that belong to the cluster, or -1.
 func (m *Manifests) IndexOf(kind, name string) int {
-	return slices.IndexFunc(m.Others, func(s Source) bool { return s.Object.GetKind() == kind && s.Object.GetName() == name })
+	return indexOf(m.Others, kind, name)
+}
+
+func indexOf(sources []Source, kind, name string) int {
+	return slices.IndexFunc(sources, func(s Source) bool { return s.Object.GetKind() == kind && s.Object.GetName() == name })
 }
 
 // InClusterAPI reports whether a group belongs to Cluster API or one of its providers.
@@ -238,9 +242,7 @@ var ClassKind = clusterv1.GroupVersion.WithKind("ClusterClass")
 
 // Holds reports whether the manifests have an object besides the Cluster.
 func (m *Manifests) Holds(kind, name string) bool {
-	return slices.ContainsFunc(slices.Concat(m.Others, m.Shared), func(s Source) bool {
-		return s.Object.GetKind() == kind && s.Object.GetName() == name
-	})
+	return indexOf(slices.Concat(m.Others, m.Shared), kind, name) >= 0
 }
 
 // ClusterKind is the kind of Clusters in any version.

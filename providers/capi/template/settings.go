@@ -83,10 +83,8 @@ func addCaveat(settings []Setting, reason string) {
 
 // named returns the source that a reference names. Its Object is nil if there is none.
 func named(sources []Source, ref map[string]any) Source {
-	for _, src := range sources {
-		if src.Object.GetKind() == nested.String(ref, "kind") && src.Object.GetName() == nested.String(ref, "name") {
-			return src
-		}
+	if at := indexOf(sources, text(ref["kind"]), text(ref["name"])); at >= 0 {
+		return sources[at]
 	}
 	return Source{}
 }

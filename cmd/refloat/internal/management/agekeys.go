@@ -44,7 +44,7 @@ func readAgeKeys(file string) ([]agecrypt.Identity, error) {
 	if err != nil {
 		return nil, cli.UsageError("--identity: %w", err)
 	}
-	if strings.HasPrefix(string(content), "age-encryption.org/") || strings.HasPrefix(string(content), "-----BEGIN AGE ENCRYPTED FILE-----") {
+	if text.HasAnyPrefix(string(content), "age-encryption.org/", "-----BEGIN AGE ENCRYPTED FILE-----") {
 		return nil, cli.UsageError("--identity %s is protected by a passphrase. Decrypt it first: age --decrypt", file)
 	}
 	keys, err := sops.AgeIdentities(file, content)

@@ -130,14 +130,8 @@ func (k *backupKeys) read() error {
 	if k.publicFile == "" {
 		return cli.UsageError("--public-key is required: the file with the public key that belongs to --signing-key of the backup")
 	}
-	public, err := cli.ReadSmall(k.publicFile)
-	if err == nil {
-		k.author, err = attestation.ParseVerifyingKey(public)
-	}
-	if err != nil {
-		return cli.UsageError("--public-key %s: %w", k.publicFile, err)
-	}
-	return nil
+	k.author, err = cli.ParseFile("--public-key", k.publicFile, cli.MaxSmallFile, attestation.ParseVerifyingKey)
+	return err
 }
 
 type restoreOptions struct {
