@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/predicates"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 
@@ -61,9 +60,6 @@ func AddToScheme(scheme *runtime.Scheme) error {
 // SetupWithManager adds the provider to a manager. The scheme of the manager must include
 // AddToScheme.
 func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
-	if o.StateDir == "" {
-		return errors.New("set up the local provider: the state directory is required")
-	}
 	// This client reads single Secrets by name. A cache would contain all of them.
 	direct, err := ctrlopts.Direct(mgr, nil)
 	if err != nil {
@@ -76,47 +72,32 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err := mgr.Add(planes); err != nil {
 		return fmt.Errorf("set up the local provider: %w", err)
 	}
-	if err := setupClusters(ctx, mgr, o, planes, direct); err != nil {
+	c := mgr.GetClient()
+	options := controller.Options{MaxConcurrentReconciles: 10, SkipNameValidation: new(o.SkipNameValidation)}
+	err = ctrl.NewControllerManagedBy(mgr).
+		For(&infrav1.LocalCluster{}, builder.WithPredicates(predicates.ResourceIsNotExternallyManaged(mgr.GetScheme(), ctrl.LoggerFrom(ctx)))).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(fromCluster(localClusterKind)), ctrlopts.Edited).
+		Watches(&controlplanev1.LocalControlPlane{}, handler.EnqueueRequestsFromMapFunc(fromSibling(c, localClusterKind))).
+		WatchesRawSource(planeEvents(planes, c, localClusterKind)).
+		WithOptions(options).
+		Complete(&clusterReconciler{client: c, direct: direct, planes: planes})
+	if err != nil {
 		return fmt.Errorf("set up LocalClusters: %w", err)
 	}
-	if err := setupControlPlanes(mgr, o, planes, direct); err != nil {
+	version := cmp.Or(o.Binaries.Version, assets.KubernetesVersion)
+	err = ctrl.NewControllerManagedBy(mgr).
+		For(&controlplanev1.LocalControlPlane{}).
+		Owns(&corev1.Secret{}, builder.OnlyMetadata, builder.MatchEveryOwner).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(fromCluster(localControlPlaneKind)), ctrlopts.Edited).
+		Watches(&infrav1.LocalCluster{}, handler.EnqueueRequestsFromMapFunc(fromSibling(c, localControlPlaneKind)), ctrlopts.Edited).
+		WatchesRawSource(planeEvents(planes, c, localControlPlaneKind)).
+		WithOptions(options).
+		Complete(&controlPlaneReconciler{client: c, direct: direct, planes: planes, clock: clock.RealClock{}, version: version})
+	if err != nil {
 		return fmt.Errorf("set up LocalControlPlanes: %w", err)
 	}
 	if o.Binaries.Providers[assets.DevInfrastructure] == "" {
 		return nil
 	}
 	return inmemory.Setup(ctx, mgr, planes, o.InMemory, clock.RealClock{})
-}
-
-func (o Options) controller() controller.Options {
-	return controller.Options{
-		MaxConcurrentReconciles: 10,
-		SkipNameValidation:      new(o.SkipNameValidation),
-	}
-}
-
-func setupClusters(ctx context.Context, mgr ctrl.Manager, o Options, planes Planes, direct client.Client) error {
-	log := ctrl.LoggerFrom(ctx)
-	c := mgr.GetClient()
-	return ctrl.NewControllerManagedBy(mgr).
-		For(&infrav1.LocalCluster{}, builder.WithPredicates(predicates.ResourceIsNotExternallyManaged(mgr.GetScheme(), log))).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(fromCluster(localClusterKind)), ctrlopts.Edited).
-		Watches(&controlplanev1.LocalControlPlane{}, handler.EnqueueRequestsFromMapFunc(fromSibling(c, localClusterKind))).
-		WatchesRawSource(planeEvents(planes, c, localClusterKind)).
-		WithOptions(o.controller()).
-		Complete(&clusterReconciler{client: c, direct: direct, planes: planes})
-}
-
-func setupControlPlanes(mgr ctrl.Manager, o Options, planes Planes, direct client.Client) error {
-	c := mgr.GetClient()
-	return ctrl.NewControllerManagedBy(mgr).
-		For(&controlplanev1.LocalControlPlane{}).
-		Owns(&corev1.Secret{}, builder.OnlyMetadata, builder.MatchEveryOwner).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(fromCluster(localControlPlaneKind)), ctrlopts.Edited).
-		Watches(&infrav1.LocalCluster{}, handler.EnqueueRequestsFromMapFunc(fromSibling(c, localControlPlaneKind)), ctrlopts.Edited).
-		WatchesRawSource(planeEvents(planes, c, localControlPlaneKind)).
-		WithOptions(o.controller()).
-		Complete(&controlPlaneReconciler{
-			client: c, direct: direct, planes: planes, clock: clock.RealClock{}, version: cmp.Or(o.Binaries.Version, assets.KubernetesVersion),
-		})
 }

@@ -11,7 +11,11 @@ import (
 )
 
 // handle refers to one process, even if its process ID is reused.
-type handle struct{ file *os.File }
+type handle struct {
+	// file owns fd, and lets the Go runtime poll it.
+	file *os.File
+	fd   int
+}
 
 // open returns a handle for the process that r describes, or ErrNotRunning.
 //
@@ -33,7 +37,7 @@ func open(r Record) (*handle, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open process %d (requires Linux 5.10 or newer): %w", r.PID, err)
 	}
-	h := &handle{os.NewFile(uintptr(fd), r.Name)}
+	h := &handle{os.NewFile(uintptr(fd), r.Name), fd}
 	ticks, err := startTicks(r.PID)
 	if err != nil || ticks != r.StartTicks {
 		h.close()
@@ -51,20 +55,10 @@ func (h *handle) close() { _ = h.file.Close() }
 
 // signal sends s. A process that has ended is not an error.
 func (h *handle) signal(s unix.Signal) error {
-	conn, err := h.file.SyscallConn()
-	if err != nil {
+	if err := unix.PidfdSendSignal(h.fd, s, nil, 0); !errors.Is(err, unix.ESRCH) {
 		return err
 	}
-	var result error
-	if err := conn.Control(func(fd uintptr) {
-		result = unix.PidfdSendSignal(int(fd), s, nil, 0)
-	}); err != nil {
-		return err
-	}
-	if errors.Is(result, unix.ESRCH) {
-		return nil
-	}
-	return result
+	return nil
 }
 
 // wait returns nil when the process has ended, or the cause of ctx.

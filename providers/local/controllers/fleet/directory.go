@@ -44,13 +44,6 @@ func (f *Fleet) makeDirectory(key types.NamespacedName) error {
 	return nil
 }
 
-func (f *Fleet) removeDirectory(key types.NamespacedName) error {
-	if err := os.RemoveAll(f.directory(key)); err != nil {
-		return fmt.Errorf("remove the directory of cluster %s: %w", key, err)
-	}
-	return nil
-}
-
 // claim records the CA of a cluster in its new directory. It returns an error if the directory has
 // the data of another cluster.
 func (f *Fleet) claim(key types.NamespacedName, authorities *controlplane.Authorities) error {

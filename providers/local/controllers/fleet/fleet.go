@@ -11,6 +11,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"sync"
 
 	"github.com/go-logr/logr"
@@ -212,7 +213,10 @@ func (f *Fleet) Purge(ctx context.Context, key types.NamespacedName) error {
 	if err := f.options.Driver.Purge(ctx, f.planeDirectory(key)); err != nil {
 		return fmt.Errorf("stop and remove the control plane of cluster %s: %w", key, err)
 	}
-	return f.removeDirectory(key)
+	if err := os.RemoveAll(f.directory(key)); err != nil {
+		return fmt.Errorf("remove the directory of cluster %s: %w", key, err)
+	}
+	return nil
 }
 
 // dismiss ends the supervision of a control plane, so that nothing restarts its processes during
