@@ -24,8 +24,9 @@ type News struct {
 }
 
 // RecordRuns adds what the finished runs of a plan show to an entry of its ClusterRecord. Each run counts once.
-// After that, it makes no difference whether the run is deleted.
-func RecordRuns(entry *v1beta1.ScheduleRecord, plan string, runs []v1beta1.RecoveryRun, now time.Time) News {
+// After that, it makes no difference whether the run is deleted. With countsWakes, the entry also gets the downtime
+// that a user ends. Only one entry of a plan may have it.
+func RecordRuns(entry *v1beta1.ScheduleRecord, plan string, runs []v1beta1.RecoveryRun, now time.Time, countsWakes bool) News {
 	var finished []*v1beta1.RecoveryRun
 	for i := range runs {
 		if runs[i].Finished() {
@@ -62,7 +63,7 @@ func RecordRuns(entry *v1beta1.ScheduleRecord, plan string, runs []v1beta1.Recov
 			entry.MeasuredAt = ended
 		}
 		if Changes(run) && ended.After(entry.ChangedAt.Time) {
-			news.Downtime += downtime(entry, run)
+			news.Downtime += downtime(entry, run, countsWakes)
 			entry.State, entry.ChangedAt = cmp.Or(stateAfter(run, plan), entry.State), ended
 		}
 	}
@@ -73,7 +74,7 @@ func RecordRuns(entry *v1beta1.ScheduleRecord, plan string, runs []v1beta1.Recov
 // Lacks reports whether RecordRuns has yet to add a finished run to an entry.
 func Lacks(entry *v1beta1.ScheduleRecord, run *v1beta1.RecoveryRun, now time.Time) bool {
 	after := entry.DeepCopy()
-	RecordRuns(after, run.Spec.PlanRef.Name, []v1beta1.RecoveryRun{*run}, now)
+	RecordRuns(after, run.Spec.PlanRef.Name, []v1beta1.RecoveryRun{*run}, now, false)
 	return !equality.Semantic.DeepEqual(entry, after)
 }
 
@@ -144,9 +145,8 @@ func stateAfter(run *v1beta1.RecoveryRun, plan string) State {
 }
 
 // downtime returns how long the cluster had been down when a run started. It counts for the schedule that created the run.
-// If a user woke the cluster, it counts for the schedule that had deleted it.
-func downtime(entry *v1beta1.ScheduleRecord, run *v1beta1.RecoveryRun) time.Duration {
-	own := slices.ContainsFunc(entry.Transitions, func(t v1beta1.Transition) bool { return t.FinishedAt.Equal(&entry.ChangedAt) })
+func downtime(entry *v1beta1.ScheduleRecord, run *v1beta1.RecoveryRun, countsWakes bool) time.Duration {
+	own := countsWakes
 	if by := run.Spec.Schedule; by != nil {
 		own = by.Name == entry.Name
 	}

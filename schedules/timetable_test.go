@@ -110,7 +110,7 @@ func TestHistory(t *testing.T) {
 	}
 	entry := &v1beta1.ScheduleRecord{}
 	for _, left := range [][]v1beta1.RecoveryRun{runs, runs, nil} { // each run counts once, and still when it is gone
-		RecordRuns(entry, "dev", left, begun.Add(24*time.Hour))
+		RecordRuns(entry, "dev", left, begun.Add(24*time.Hour), false)
 		if want := []metav1.Duration{*within(30 * time.Minute), *within(40 * time.Minute), *within(20 * time.Minute)}; !slices.Equal(entry.RecoveryTimes, want) {
 			t.Errorf("got %v, want %v", entry.RecoveryTimes, want)
 		}
@@ -128,20 +128,19 @@ func TestDowntime(t *testing.T) {
 	}
 	runs := []v1beta1.RecoveryRun{run("Rebuild", "2027-11-30 08:00"), run("Teardown", "2026-11-30 20:00"), run("Rebuild", "2026-12-01 08:00")}
 	entry := &v1beta1.ScheduleRecord{Name: "office"}
-	RecordRuns(entry, "dev", runs[:1], at(t, "2027-11-30 08:00"))
-	RecordRuns(entry, "dev", runs[:1], at(t, "2026-11-30 09:00"))
+	RecordRuns(entry, "dev", runs[:1], at(t, "2027-11-30 08:00"), false)
+	RecordRuns(entry, "dev", runs[:1], at(t, "2026-11-30 09:00"), false)
 	for _, want := range []time.Duration{12 * time.Hour, 0} {
-		if got := RecordRuns(entry, "dev", runs, at(t, "2026-12-01 09:00")).Downtime; got != want {
+		if got := RecordRuns(entry, "dev", runs, at(t, "2026-12-01 09:00"), false).Downtime; got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}
 
-	// A user wakes the cluster early. That night only counts for the schedule that had deleted the cluster.
+	// A user puts the cluster to sleep and wakes it. That night counts for one schedule.
 	evening, woken := run("Teardown", "2026-12-01 20:00"), run("Rebuild", "2026-12-02 06:00")
-	evening.Name, woken.Spec.Schedule = "evening", nil
-	entry.Transitions = []v1beta1.Transition{{Operation: v1beta1.DirectionTeardown, Run: evening.Name}}
+	evening.Spec.Schedule, woken.Spec.Schedule = nil, nil
 	for entry, want := range map[*v1beta1.ScheduleRecord]time.Duration{entry: 22 * time.Hour, {Name: "drills"}: 0} {
-		RecordRuns(entry, "dev", []v1beta1.RecoveryRun{evening, woken}, at(t, "2026-12-02 09:00"))
+		RecordRuns(entry, "dev", []v1beta1.RecoveryRun{evening, woken}, at(t, "2026-12-02 09:00"), entry.Name == "office")
 		if entry.Saved.Duration != want {
 			t.Errorf("schedule %s has saved %s, want %s", entry.Name, entry.Saved.Duration, want)
 		}

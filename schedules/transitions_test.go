@@ -22,7 +22,7 @@ func TestResultOfADrill(t *testing.T) {
 		entry := &v1beta1.ScheduleRecord{Transitions: []v1beta1.Transition{
 			{Operation: v1beta1.DirectionDrill, Nominal: "2026-11-30T08:00", Outcome: v1beta1.OutcomeRequested, Run: run.Name},
 		}}
-		RecordRuns(entry, "dev", []v1beta1.RecoveryRun{run}, time.Time{})
+		RecordRuns(entry, "dev", []v1beta1.RecoveryRun{run}, time.Time{}, false)
 		if got := entry.Transitions[0].Result; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

@@ -28,7 +28,7 @@ func (p *planPass) observe(ctx context.Context, entry *v1beta1.ScheduleRecord, a
 	if err != nil {
 		return err
 	}
-	news := schedules.RecordRuns(entry, p.plan.Name, runs, now)
+	news := schedules.RecordRuns(entry, p.plan.Name, runs, now, p.countsWakes)
 	p.reportNews(news)
 	p.seen = p.recall(entry, at, now)
 	p.seen.Unlocated = p.Elsewhere != nil

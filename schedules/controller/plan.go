@@ -26,6 +26,8 @@ type planPass struct {
 	schedule *v1beta1.RecoverySchedule
 	plan     *v1beta1.RecoveryPlan
 	table    *schedules.Timetable
+	// countsWakes is true for the first schedule of the plan that has nights. It gets the savings of those that users end.
+	countsWakes bool
 	// seen is observed once, and then updated with each action.
 	seen schedules.Observed
 	// skew is why a run that is due was not created; empty if the clocks agree.
@@ -56,8 +58,10 @@ func (r *Reconciler) ReconcilePlan(ctx context.Context, request ctrl.Request) (c
 	var again time.Time
 	var reports []func()
 	var failed error
-	for _, schedule := range all { // an error in one does not hold up the others
-		p := &planPass{Reconciler: r, schedule: schedule, plan: plan}
+	slices.SortFunc(all, func(a, b *v1beta1.RecoverySchedule) int { return cmp.Compare(a.Name, b.Name) })
+	nights := slices.IndexFunc(all, func(s *v1beta1.RecoverySchedule) bool { return s.Spec.Teardown != nil && !s.Spec.Suspend })
+	for i, schedule := range all { // an error in one does not hold up the others
+		p := &planPass{Reconciler: r, schedule: schedule, plan: plan, countsWakes: i == nights}
 		at, err := p.run(ctx, status)
 		again, reports = deadline.Earlier(again, at), append(reports, p.reports...)
 		if err != nil {

@@ -181,3 +181,26 @@ func TestEditThatIsNotReconciledYet(t *testing.T) {
 	w.must(w.reconcilePlans())
 	w.runs(0)
 }
+
+// TestANightOfAUserCountsOnce has a sleep and a wake between the times of two schedules.
+func TestANightOfAUserCountsOnce(t *testing.T) {
+	w := newWorld(t)
+	first := w.office(allPlans)
+	second := w.schedule("later", allPlans)
+	w.at("12:01", first, second)
+	for _, step := range []struct {
+		at        string
+		operation v1beta1.Operation
+	}{{"13:00", v1beta1.OperationTeardown}, {"15:00", v1beta1.OperationRebuild}} {
+		w.clock.SetTime(w.time(step.at))
+		run := &v1beta1.RecoveryRun{Namespace: w.ns, GenerateName: "manual-"}
+		run.Spec.PlanRef.Name, run.Spec.Operation = "dev", step.operation
+		w.must(w.c.Create(t.Context(), run))
+		w.finish()
+		w.at(step.at, first, second)
+	}
+	entries := w.record().Status.Schedules
+	if len(entries) != 2 || entries[0].Saved.Duration+entries[1].Saved.Duration != 2*time.Hour {
+		t.Errorf("want two hours in total: %+v", entries)
+	}
+}
