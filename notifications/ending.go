@@ -76,8 +76,8 @@ func howItEnded(e Event, o Objects, read func(name string) *v1beta1.RecoveryRun,
 
 // endOfBlockers says why the blockers of a plan that exists are no longer reported.
 func endOfBlockers(plan *v1beta1.RecoveryPlan, now time.Time) string {
-	if active := plan.Status.Active; active != nil && active.Plan != plan.Name {
-		return "The plan has failed over to plan " + active.Plan + "."
+	if active := plan.FailedOverTo(); active != "" {
+		return "The plan has failed over to plan " + active + "."
 	}
 	switch status, why := verdict.Standing(plan, now); status {
 	case metav1.ConditionTrue:

@@ -100,10 +100,7 @@ func ofOutage(policy *v1beta1.FailoverPolicy, runs []v1beta1.RecoveryRun) []Even
 // OfPlan returns the current events of a plan. One that has failed over has none, because it must not be rebuilt.
 func OfPlan(plan *v1beta1.RecoveryPlan) []Event {
 	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
-	if c == nil || c.Status != metav1.ConditionFalse || verdict.Disproved(plan) {
-		return nil
-	}
-	if active := plan.Status.Active; active != nil && active.Plan != plan.Name {
+	if c == nil || c.Status != metav1.ConditionFalse || verdict.Disproved(plan) || plan.FailedOverTo() != "" {
 		return nil
 	}
 	return one(Event{

@@ -44,6 +44,14 @@ type RecoveryPlanStatus struct {
 	Check *CheckStatus `json:"check,omitempty"`
 }
 
+// FailedOverTo returns the plan whose cluster is active in place of this plan's own; empty if there is none.
+func (p *RecoveryPlan) FailedOverTo() string {
+	if a := p.Status.Active; a != nil && a.Plan != p.Name {
+		return a.Plan
+	}
+	return ""
+}
+
 // LastRun returns the run that finished last; nil if there was none.
 func (s *RecoveryPlanStatus) LastRun() *LastRun {
 	if len(s.LastRuns) == 0 {

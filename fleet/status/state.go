@@ -29,7 +29,7 @@ func (x *index) state(plan *v1beta1.RecoveryPlan, runs []*v1beta1.RecoveryRun) (
 	switch {
 	case slices.ContainsFunc(runs, func(r *v1beta1.RecoveryRun) bool { return creates(r, plan.Name) }):
 		return states.Starting, ""
-	case gone && policy != nil && detect.Unresolved(policy) != nil && activePlan(plan) == "":
+	case gone && policy != nil && detect.Unresolved(policy) != nil && plan.FailedOverTo() == "":
 		return states.Outage, "the Cluster is gone, and failover policy " + policy.Name + " reports an outage"
 	case gone:
 		return states.Down, ""
@@ -43,14 +43,6 @@ func (x *index) state(plan *v1beta1.RecoveryPlan, runs []*v1beta1.RecoveryRun) (
 		return states.Unknown, "cannot list clusters"
 	}
 	return health(cluster, x.records[key(cluster.Namespace, cluster.Name)].Spec.FailedCommit)
-}
-
-// activePlan returns the plan whose cluster has taken over from that of a plan; empty if none has.
-func activePlan(plan *v1beta1.RecoveryPlan) string {
-	if a := plan.Status.Active; a != nil && a.Plan != plan.Name {
-		return a.Plan
-	}
-	return ""
 }
 
 // gone reports whether the cluster of a plan is known not to exist.

@@ -164,7 +164,7 @@ func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 	if c.rebuilt != nil {
 		c.Commit, c.Point = c.rebuilt.Commit, c.rebuilt.Point
 	}
-	c.ActivePlan, c.ActiveFor = activePlan(plan), x.pairs[key(plan.Namespace, plan.Name)].activeFor
+	c.ActivePlan, c.ActiveFor = plan.FailedOverTo(), x.pairs[key(plan.Namespace, plan.Name)].activeFor
 	if c.ActivePlan != "" && c.State.Level() == states.Bad { // a fenced cluster is not expected to work
 		c.State, c.Reason = states.Replaced, ""
 	}
@@ -198,7 +198,7 @@ func (c *Cluster) Problem() string {
 	case c.Suspended != nil:
 		return c.whySuspended()
 	case c.plan != nil && c.plan.Status.Compromise != nil:
-		return "marked as compromised; when the repository is clean: refloat cluster release " + c.Plan
+		return "marked as compromised; when the repository is clean, an administrator runs: refloat cluster release " + c.Plan
 	case c.State == states.Up && c.Point != "":
 		return "rebuilt from recovery point " + c.Point + ", not from Git"
 	case c.Recoverable == metav1.ConditionFalse && len(c.Blockers) > 0:
@@ -223,7 +223,7 @@ func (c *Cluster) whySuspended() string {
 	suspended := fmt.Sprintf("GitOps is suspended at commit %.12s", s.Commit)
 	switch {
 	case s.AfterAttack:
-		return suspended + " after an attack; when the repository is clean: refloat cluster release " + c.Plan
+		return suspended + " after an attack; when the repository is clean, an administrator runs: refloat cluster release " + c.Plan
 	case s.ReleasedAt != nil:
 		return "GitOps is being resumed; " + cmp.Or(s.Message, "a newer commit has passed refloat check")
 	}

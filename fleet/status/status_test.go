@@ -106,7 +106,7 @@ func TestBuild(t *testing.T) {
 		"GitOps is suspended": {changes{suspended(v1beta1.SuspendedCluster{Message: "no fix"})},
 			"!Up, today 20:00, GitOps is suspended at commit c0ffee of a recovery point; no fix"},
 		"after an attack": {changes{suspended(v1beta1.SuspendedCluster{AfterAttack: true})},
-			"!Up, today 20:00, GitOps is suspended at commit c0ffee after an attack; when the repository is clean: refloat cluster release dev"},
+			"!Up, today 20:00, GitOps is suspended at commit c0ffee after an attack; when the repository is clean, an administrator runs: refloat cluster release dev"},
 		"a release has begun": {changes{suspended(v1beta1.SuspendedCluster{ReleasedAt: &metav1.Time{Time: now}, Message: "no hub"})},
 			"!Up, today 20:00, GitOps is being resumed; no hub"},
 		"a user has released it": {changes{suspended(v1beta1.SuspendedCluster{}), func(in *objects) {
@@ -203,7 +203,7 @@ func TestBuild(t *testing.T) {
 			in.Plans[0].Status.Check = &v1beta1.CheckStatus{CheckedAt: &metav1.Time{Time: now}, Findings: []v1beta1.Finding{{Check: verdict.CheckGit, Message: "no branch"}}}
 		}}, "!Up, today 20:00, cannot be rebuilt from Git, but has a recovery point: no branch"},
 		"compromised": {changes{func(in *objects) { in.Plans[0].Status.Compromise = &v1beta1.Compromise{Since: metav1.NewTime(now)} }},
-			"!Up, today 20:00, marked as compromised; when the repository is clean: refloat cluster release dev"},
+			"!Up, today 20:00, marked as compromised; when the repository is clean, an administrator runs: refloat cluster release dev"},
 		"no right to list clusters": {changes{down, func(in *objects) { in.Hidden = []string{"clusters"} }}, "Unknown, , cannot list clusters"},
 		"elsewhere": {changes{down, func(in *objects) {
 			in.Plans[0].Spec.Cluster.ManagementClusterSecretRef = &v1beta1.LocalSecretReference{}

@@ -17,10 +17,10 @@ func WhyNoRehearsal(from, to *v1beta1.RecoveryPlan) *recovery.Fault {
 	if from.Spec.Cluster.Name == to.Spec.Cluster.Name {
 		return sameCluster(from, to)
 	}
-	if active := from.Status.Active; active != nil && active.Plan != from.Name {
+	if active := from.FailedOverTo(); active != "" {
 		return recovery.Faultf(v1beta1.ReasonCannotRehearse,
 			"plan %s has failed over to plan %s, so there is no failover to rehearse; fail back first",
-			from.Name, active.Plan)
+			from.Name, active)
 	}
 	if lacking := withoutDrillURL(from.Spec.Failover); len(lacking) > 0 {
 		return recovery.Faultf(v1beta1.ReasonCannotRehearse,

@@ -145,8 +145,8 @@ func Ask(ctx context.Context, c client.WithWatch, plan *v1beta1.RecoveryPlan, t 
 		},
 	}
 	access := plan.Spec.Access
-	if active, standby := plan.Status.Active, (&v1beta1.RecoveryPlan{}); active != nil && active.Plan != plan.Name &&
-		c.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: active.Plan}, standby) == nil {
+	active, standby := plan.FailedOverTo(), &v1beta1.RecoveryPlan{}
+	if active != "" && c.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: active}, standby) == nil {
 		access = slices.Concat(standby.Spec.Access, access) // after a failover, its roles count
 	}
 	for _, a := range access { // other users can read the request, and need not learn more groups

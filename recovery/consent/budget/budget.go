@@ -105,7 +105,7 @@ func (r *Budgets) clustersDown(ctx context.Context, b *v1beta1.TeardownBudget, d
 			case p.Spec.Cluster.ManagementClusterSecretRef != nil:
 				far = append(far, p.DeepCopy())
 			default:
-				replaced[p.Spec.Cluster.Name] = replaced[p.Spec.Cluster.Name] || isReplaced(p)
+				replaced[p.Spec.Cluster.Name] = replaced[p.Spec.Cluster.Name] || p.FailedOverTo() != ""
 			}
 		}
 	})
@@ -128,11 +128,6 @@ func (r *Budgets) clustersDown(ctx context.Context, b *v1beta1.TeardownBudget, d
 	return r.downElsewhere(ctx, far, down)
 }
 
-// isReplaced reports whether the cluster of another plan is active in place of the plan's own.
-func isReplaced(p *v1beta1.RecoveryPlan) bool {
-	return p.Status.Active != nil && p.Status.Active.Plan != p.Name
-}
-
 // downElsewhere adds the clusters on other management clusters. What cannot be read counts as down.
 // A management cluster that did not answer is not asked again.
 func (r *Budgets) downElsewhere(ctx context.Context, plans []*v1beta1.RecoveryPlan, down map[string]bool) error {
@@ -149,7 +144,7 @@ func (r *Budgets) downElsewhere(ctx context.Context, plans []*v1beta1.RecoveryPl
 			return ctx.Err()
 		}
 		lost[at] = err != nil
-		down[cluster] = err != nil || isReplaced(plan) || !up(obs.DeletingSince.IsZero(), obs.Stamp.Run != "", obs.Conditions)
+		down[cluster] = err != nil || plan.FailedOverTo() != "" || !up(obs.DeletingSince.IsZero(), obs.Stamp.Run != "", obs.Conditions)
 	}
 	return nil
 }
