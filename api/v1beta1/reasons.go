@@ -207,8 +207,8 @@ const (
 	ReasonCalledOff   = "CalledOff"
 	// ReasonClusterBusy means that Cluster API is creating or changing the cluster.
 	ReasonClusterBusy  = "ClusterBusy"
-	ReasonClusterDead  = "ClusterDead"
 	ReasonNoCluster    = "NoCluster"
+	ReasonOutage       = "Outage"
 	ReasonProposesOnly = "ProposesOnly"
 	// ReasonRateLimited means that a policy started a run recently, or has used up its attempts for the outage.
 	ReasonRateLimited  = "RateLimited"

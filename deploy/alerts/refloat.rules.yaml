@@ -91,14 +91,14 @@ groups:
   - name: refloat-failover
     rules:
       # No "for": the policy has already waited for spec.unhealthy.for.
-      - alert: RefloatClusterDead
-        expr: refloat_failover_cluster_dead == 1
+      - alert: RefloatOutage
+        expr: refloat_failover_outage == 1
         labels: {severity: critical}
         annotations:
-          summary: The cluster of policy {{ $labels.namespace }}/{{ $labels.policy }} is dead
+          summary: Outage of the cluster of policy {{ $labels.namespace }}/{{ $labels.policy }}
           description: >-
             Its signals fail. See them, and whether the policy created a run, with
-            refloat get policies {{ $labels.policy }} -n {{ $labels.namespace }}.
+            refloat why policy/{{ $labels.policy }} -n {{ $labels.namespace }}.
       - alert: RefloatProposalWaiting
         expr: refloat_run_awaiting_approval{policy!=""} == 1
         for: 1m
@@ -106,7 +106,7 @@ groups:
         annotations:
           summary: The recovery of plan {{ $labels.namespace }}/{{ $labels.plan }} waits for approval
           description: >-
-            Policy {{ $labels.policy }} proposed a run for a dead cluster. See what to approve with
+            Policy {{ $labels.policy }} proposed a run for an outage. See what to approve with
             refloat why {{ $labels.run }} -n {{ $labels.namespace }}.
   - name: refloat-notifiers
     rules:

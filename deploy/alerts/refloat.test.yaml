@@ -134,21 +134,21 @@ tests:
               summary: Schedule fleet/night missed a Teardown
               description: "It did not start in time (spec.startingDeadline). The controller may have been down, or the concurrency may be too low. To do it now, run refloat wake or refloat teardown."
       - {eval_time: 80m, alertname: RefloatTimeMissed, exp_alerts: []}
-  - name: one cluster of two is dead for ten minutes
+  - name: one cluster of two has an outage for ten minutes
     interval: 1m
     input_series:
-      - {series: 'refloat_failover_cluster_dead{namespace="fleet",policy="prod"}', values: "0x4 1x9 0x10"}
-      - {series: 'refloat_failover_cluster_dead{namespace="fleet",policy="test"}', values: "0x30"}
+      - {series: 'refloat_failover_outage{namespace="fleet",policy="prod"}', values: "0x4 1x9 0x10"}
+      - {series: 'refloat_failover_outage{namespace="fleet",policy="test"}', values: "0x30"}
     alert_rule_test:
-      - {eval_time: 4m, alertname: RefloatClusterDead, exp_alerts: []}
+      - {eval_time: 4m, alertname: RefloatOutage, exp_alerts: []}
       - eval_time: 5m
-        alertname: RefloatClusterDead
+        alertname: RefloatOutage
         exp_alerts:
           - exp_labels: {severity: critical, namespace: fleet, policy: prod}
             exp_annotations:
-              summary: The cluster of policy fleet/prod is dead
-              description: Its signals fail. See them, and whether the policy created a run, with refloat get policies prod -n fleet.
-      - {eval_time: 15m, alertname: RefloatClusterDead, exp_alerts: []}
+              summary: Outage of the cluster of policy fleet/prod
+              description: Its signals fail. See them, and whether the policy created a run, with refloat why policy/prod -n fleet.
+      - {eval_time: 15m, alertname: RefloatOutage, exp_alerts: []}
   - name: a proposal waits until it is approved, and a manual run waits all the time
     interval: 1m
     input_series:
@@ -162,7 +162,7 @@ tests:
           - exp_labels: {severity: critical, namespace: fleet, plan: prod, run: prod-1, policy: watch}
             exp_annotations:
               summary: The recovery of plan fleet/prod waits for approval
-              description: Policy watch proposed a run for a dead cluster. See what to approve with refloat why prod-1 -n fleet.
+              description: Policy watch proposed a run for an outage. See what to approve with refloat why prod-1 -n fleet.
       - {eval_time: 10m, alertname: RefloatProposalWaiting, exp_alerts: []}
   - name: one notifier keeps failing, and another one recovers
     interval: 1m

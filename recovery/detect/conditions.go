@@ -22,7 +22,7 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 	case o.Cluster == "":
 		c.Reason, c.Message = v1beta1.ReasonNoCluster, "the cluster does not exist"
 	case Current(o.Policy) != nil:
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, v1beta1.ReasonClusterDead, Summarize(o.Samples)
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, v1beta1.ReasonOutage, Summarize(o.Samples)
 	case v.Alive:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1beta1.ReasonAsExpected, "enough signals are healthy"
 	case v.Dead:

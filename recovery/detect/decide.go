@@ -195,7 +195,7 @@ func decideWithoutOutage(o Observation, v Verdict, d Decision) Decision {
 		return d
 	}
 	d.Action, d.Since = Confirm, v.Since
-	d.Message = fmt.Sprintf("the cluster counts as dead: %s", Summarize(o.Samples))
+	d.Message = fmt.Sprintf("the outage is confirmed: %s", Summarize(o.Samples))
 	return d
 }
 
@@ -235,7 +235,7 @@ func decideDuringOutage(o Observation, outage *v1beta1.Outage, v Verdict, d Deci
 		return d
 	}
 	d.Action = Request
-	d.Message = fmt.Sprintf("dead since %s: %s", text.Timestamp(outage.Since), Summarize(o.Samples))
+	d.Message = fmt.Sprintf("down since %s: %s", text.Timestamp(outage.Since), Summarize(o.Samples))
 	return d
 }
 

@@ -10,8 +10,8 @@ import (
 )
 
 var (
-	clusterDead = ctrlopts.Gauge("refloat_failover_cluster_dead",
-		"1 from an outage until a cluster is verified or answers again, and while the cluster looks dead while the breaker is open.",
+	inOutage = ctrlopts.Gauge("refloat_failover_outage",
+		"1 from an outage until a cluster is verified or answers again, and while its signals fail while the breaker is open.",
 		"namespace", "policy")
 	policyArmed = ctrlopts.Gauge("refloat_failover_armed",
 		"1 while an outage would start a run.",
@@ -22,7 +22,7 @@ var (
 )
 
 func unobserve(namespace, name string) {
-	clusterDead.DeleteLabelValues(namespace, name)
+	inOutage.DeleteLabelValues(namespace, name)
 	policyArmed.DeleteLabelValues(namespace, name)
 	runsRequested.DeleteLabelValues(namespace, name)
 }
@@ -31,7 +31,7 @@ func observe(policy *v1beta1.FailoverPolicy, d detect.Decision) {
 	set := func(g *prometheus.GaugeVec, on bool) {
 		g.WithLabelValues(policy.Namespace, policy.Name).Set(ctrlopts.Flag(on))
 	}
-	set(clusterDead, detect.Unresolved(policy) != nil)
+	set(inOutage, detect.Unresolved(policy) != nil)
 	set(policyArmed, meta.IsStatusConditionTrue(policy.Status.Conditions, v1beta1.ConditionArmed))
 	if d.Action == detect.Request || d.Action == detect.Repeat {
 		runsRequested.WithLabelValues(policy.Namespace, policy.Name).Inc()

@@ -122,7 +122,7 @@ func (r *Reconciler) act(
 	case detect.Confirm:
 		dead := cmp.Or(o.Cluster, o.Vanished)
 		detect.AddOutage(s, v1beta1.Outage{Plan: plan.Name, ClusterUID: dead, Since: *recovery.Micro(d.Since), ConfirmedAt: now})
-		return policy, &policyEvent{corev1.EventTypeWarning, v1beta1.ReasonClusterDead, d.Message}, nil
+		return policy, &policyEvent{corev1.EventTypeWarning, v1beta1.ReasonOutage, d.Message}, nil
 	case detect.Request, detect.Repeat:
 		name, err := r.requestRun(ctx, policy, plan, o, d)
 		if err != nil {
