@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -108,7 +109,14 @@ func exits(ts *testscript.TestScript, negated bool, args []string) {
 	}
 }
 
+// remark matches a note or a warning that was wrapped.
+var remark = regexp.MustCompile(`(?m)^ *(?:note|warning): .*(?:\n  .*)+`)
+
+// runRefloat returns each note and warning in one line, so that no script depends on where it is wrapped.
 func runRefloat(ts *testscript.TestScript, args []string) (code int, stdout, stderr string) {
+	defer func() {
+		stderr = remark.ReplaceAllStringFunc(stderr, func(lines string) string { return strings.Join(strings.Fields(lines), " ") })
+	}()
 	if !*processes {
 		return runInProcess(ts, args)
 	}

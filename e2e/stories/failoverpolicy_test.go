@@ -149,6 +149,7 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 	}
 	awaitPolicy(t, s.name, "the reason ApprovalRequired", reason(v1beta1.ConditionArmed, "ApprovalRequired"))
 	box.run(t, "get", "policies", s.name).says(t, 0, "False", "ApprovalRequired", run.Name)
+	box.run(t, "why", "policy/"+s.name).says(t, 0, "Outage", "ApprovalRequired")
 	if clusterUID(t, s.name) != before {
 		t.Fatal("the cluster was replaced without an approval")
 	}

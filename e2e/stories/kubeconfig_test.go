@@ -28,6 +28,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 	"github.com/refloat-dev/refloat/internal/forwarder"
 )
 
@@ -68,7 +69,7 @@ func newMember(t *testing.T, name, role, group string) *member {
 func (m *member) says(code int, want string, args ...string) string {
 	m.t.Helper()
 	r := box.run(m.t, slices.Concat(args, m.flags)...)
-	if r.code != code || !strings.Contains(r.stdout+r.stderr, want) {
+	if r.code != code || !user.Has(r.stdout+r.stderr, want) {
 		m.t.Fatalf("refloat %v %v: exit code %d; want %d and %q\n%s%s", args, m.flags, r.code, code, want, r.stdout, r.stderr)
 	}
 	return r.stdout + r.stderr

@@ -88,7 +88,7 @@ func (s *stages) says(command string, code int, texts ...string) result {
 		s.t.Fatalf("refloat %s: exit code %d, want %d\n%s", command, r.code, code, message)
 	}
 	for _, text := range texts {
-		if !regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(text), " ", " +")).MatchString(message) {
+		if !regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(text), " ", `\s+`)).MatchString(message) {
 			s.t.Errorf("refloat %s does not say %q:\n%s", command, text, message)
 		}
 	}

@@ -78,7 +78,7 @@ func reportsOfTwoDrills(t *testing.T, s *story) {
 		}
 	}
 
-	box.run(t, "report", first, "-n", "default").says(t, 0, "No data was restored. 1 volume started empty: default/db.")
+	box.run(t, "report", first, "-n", "default").says(t, 0, "No backup was restored. Refloat did not restore 1 volume: default/db.")
 	box.run(t, "report", "--since", "2020-01-01", name, "-n", "default", "--operation", "drill").says(t, 0, first, "Median ", "2 runs: 2 succeeded")
 	check(t, as(t, "ada").Delete(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: first}}))
 	store, key := localsandbox.ControllerStore(box.dir)

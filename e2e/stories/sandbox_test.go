@@ -27,6 +27,7 @@ import (
 
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
 // box is the sandbox that all tests share. Each test uses its own names in it.
@@ -238,7 +239,7 @@ func (s *sandbox) pid(t *testing.T, component string) (pid int) {
 // says fails the test unless a command ended with this code and printed all texts.
 func (r result) says(t *testing.T, code int, texts ...string) {
 	t.Helper()
-	if r.code != code || slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(r.stdout+r.stderr, text) }) {
+	if r.code != code || slices.ContainsFunc(texts, func(text string) bool { return !user.Has(r.stdout+r.stderr, text) }) {
 		t.Fatalf("exit code %d, want %d and %q:\n%s%s", r.code, code, texts, r.stdout, r.stderr)
 	}
 }

@@ -107,9 +107,7 @@ func drainIsCancelled(t *testing.T, s *story) {
 	if _, err := kube.CoreV1().Services("outside").Get(t.Context(), "web", metav1.GetOptions{}); err == nil {
 		t.Error("the load balancer is there after the drain went on to claims")
 	}
-	if why := box.run(t, "why", id, "-n", "default"); !strings.Contains(why.stdout, "PersistentVolumeClaim outside/outside") || !strings.Contains(why.stdout, "drain") {
-		t.Errorf("why:\n%s", why.stdout)
-	}
+	box.run(t, "why", id, "-n", "default").says(t, 0, "PersistentVolumeClaim outside/outside", "drain")
 	box.must(t, "run", "cancel", id, "-n", "default", "--reason", "wrong cluster")
 	run := await(t, id, "the end", func(r *v1beta1.RecoveryRun) bool { return r.Status.FinishedAt != nil })
 	if _, err := guards.Get(t.Context(), "refloat-drain", metav1.GetOptions{}); run.Status.Deletion.Drain.ResumedAt == nil || err == nil {

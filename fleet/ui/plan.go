@@ -83,7 +83,7 @@ func planView(v *visit) error {
 	if c.Objective != nil {
 		objective = c.Objective.Seconds()
 	}
-	details.Chart = html.ChartOf(report.TrendOf(key.Namespace, key.Name, history), objective, v.now.Location())
+	details.Chart = html.ChartOf(report.TrendOf(history), objective, v.now.Location())
 	return v.show(http.StatusOK, "plan", page{
 		Title:    key.Name,
 		Tab:      "clusters",

@@ -43,7 +43,7 @@ func TestOutageIsOnEveryView(t *testing.T) {
 		}
 		return o.GetName() == "prod-outage"
 	})
-	view(t, f, "/").text().expect(t, "without a run", http.StatusOK, banner+"Switch to the standby: refloat failover prod -n o Copy")
+	view(t, f, "/").text().expect(t, "without a run", http.StatusOK, banner+"Switch to the standby (needs the role refloat-operator): refloat failover prod -n o Copy")
 }
 
 func TestReplacedClusterIsNotRed(t *testing.T) {
@@ -149,5 +149,21 @@ func TestRemedies(t *testing.T) {
 	}
 	if want := []string{"point=true deletes=" + uid + " retry=", "point=false deletes= retry=shop-morning", "hold of shop"}; !slices.Equal(got, want) {
 		t.Errorf("created %q, want %q", got, want)
+	}
+}
+
+func TestRunCountsTheWavesThatItLeavesOut(t *testing.T) {
+	f := &fleet{namespace: "many"}
+	r := toWaves(f.run("run", "dev", v1beta1.OperationDrill, time.Hour))
+	finish(r, 10*time.Minute)
+	r.Status.Pinned.Waves, r.Status.Target = 203, &v1beta1.Incarnation{Name: "dev", Simulated: true}
+	var objects []report.Object
+	for wave := range 203 {
+		objects = append(objects, report.Object{Wave: wave + 1, ID: "web", Status: "Healthy"})
+	}
+	f.store(t, r, &report.Report{Waves: report.WavesOf(objects)})
+	page := view(t, f, "/runs/many/run").text()
+	for _, want := range []string{"and 3 more waves", "Wave 200 1 of 1 simulated Simulated web 3 more waves, see the report"} {
+		page.expect(t, "the run", http.StatusOK, want)
 	}
 }

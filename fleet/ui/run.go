@@ -44,6 +44,10 @@ type runDetails struct {
 	ToConfirm string
 	Remedies  *remedies
 	Tree      []branch
+	// MoreWaves is the number of waves that the tree leaves out.
+	MoreWaves int
+	// Health is the word for the objects without a problem.
+	Health string
 	// Truncated says what the report of the run leaves out.
 	Truncated string
 }
@@ -53,9 +57,10 @@ type phase struct {
 	Progress progress
 	Took     time.Duration
 	Message  string
-	// Waves and Objects are only set for the phase Waves.
-	Waves   []wave
-	Objects *v1beta1.Progress
+	// Waves, MoreWaves and Objects are only set for the phase Waves.
+	Waves     []wave
+	MoreWaves int
+	Objects   *v1beta1.Progress
 }
 
 type wave struct {
@@ -86,6 +91,7 @@ func runView(v *visit) error {
 		p.Refresh = refreshEvery                 // a report can be large
 		if r, err := v.report(run); err == nil { // its own page shows the error
 			details.Tree, details.Truncated = treeOf(r), r.Truncated
+			details.MoreWaves, details.Health = len(r.Waves)-len(details.Tree), report.HealthWord(r.Simulated)
 		}
 	}
 	if run.Finished() {
@@ -139,6 +145,7 @@ func (p *phase) addWaves(s *v1beta1.RecoveryRunStatus) {
 	if p.Progress == running && s.Progress != nil {
 		p.Objects, current = s.Progress, s.Progress.Wave
 	}
+	p.MoreWaves = max(int(s.Pinned.Waves)-maxWaves, 0)
 	for n := int32(1); n <= min(s.Pinned.Waves, maxWaves); n++ {
 		w := wave{Number: n, Progress: p.Progress}
 		switch {

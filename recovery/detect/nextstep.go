@@ -15,13 +15,30 @@ type Step struct {
 	// Advice is a short sentence without a period, such as "Approve the run".
 	Advice  string `json:"advice"`
 	Command string `json:"command"`
+	// Role is the one that the command needs; empty if it only reads.
+	Role string `json:"role,omitempty"`
+}
+
+// WithRole returns the advice, and says who may follow it.
+func (s Step) WithRole() string {
+	if s.Role == "" {
+		return s.Advice
+	}
+	return s.Advice + " (needs the role " + s.Role + ")"
+}
+
+const operator = "refloat-operator"
+
+// roles has the role for each command of a step that changes something.
+var roles = map[string]string{
+	"run approve": "refloat-approver", "failover": operator, "rebuild": operator, "rebuild --ungraceful": operator,
 }
 
 // NextStep returns what the person on call should do about an outage. run is the unfinished run that deals with the
 // cluster; nil if there is none.
 func NextStep(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, run *v1beta1.RecoveryRun) Step {
 	step := func(advice, command, name string) Step {
-		return Step{Advice: advice, Command: fmt.Sprintf("refloat %s %s -n %s", command, name, policy.Namespace)}
+		return Step{Advice: advice, Command: fmt.Sprintf("refloat %s %s -n %s", command, name, policy.Namespace), Role: roles[command]}
 	}
 	plan := PlanOf(policy, outage)
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionArmed)

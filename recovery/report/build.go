@@ -37,7 +37,7 @@ func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 	if recovery.DeletionRequested(run) && !unsure {
 		r.Deleted = s.Deletion.Objects
 	}
-	r.Calls, r.Retried = s.Calls, s.Retried.DeepCopy()
+	r.Calls, r.Retried, r.Traffic = s.Calls, s.Retried.DeepCopy(), TrafficNote(run)
 	r.outcome(run)
 	r.asked(run)
 	r.pinned(run)
@@ -65,6 +65,15 @@ func Current(run *v1beta1.RecoveryRun, stored *Report) *Report {
 		return Build(run, stored)
 	}
 	return stored
+}
+
+// TrafficNote says that a failover has made a cluster active without sending users there; empty for other runs.
+func TrafficNote(run *v1beta1.RecoveryRun) string {
+	tookOver := run.Status.Failover != nil && recovery.FailsOver(run) && recovery.RecoveredAt(run) != nil
+	if !tookOver || len(recovery.SwitchCalls(run)) > 0 {
+		return ""
+	}
+	return "the plan has no switch hook, so point DNS at the new cluster yourself"
 }
 
 func (r *Report) asked(run *v1beta1.RecoveryRun) {

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -33,12 +33,10 @@ func Combine(reports []*Report) *Combined {
 		if r.StartedAt == nil || r.RecoveryTimeSeconds == nil {
 			continue
 		}
-		began := r.Began()
-		if recovered++; first.IsZero() || began.Before(first) {
-			first = began
-		}
-		if end := began.Add(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second))); end.After(last) {
-			last = end
+		recovered++
+		first = deadline.Earlier(first, r.Began())
+		if r.Recovered().After(last) {
+			last = r.Recovered()
 		}
 	}
 	if recovered > 0 && recovered == len(reports) {
@@ -51,17 +49,16 @@ func Combine(reports []*Report) *Combined {
 func (g *Combined) WriteText(w io.Writer) error {
 	var b bytes.Buffer
 	var failures []string
-	table := tabwriter.NewWriter(&b, 0, 0, 3, ' ', 0)
-	fmt.Fprintln(table, "PLAN\tRUN\tRESULT\tRECOVERY TIME\tCOMMIT")
+	rows := [][]string{{"PLAN", "RUN", "RESULT", "RECOVERY TIME", "COMMIT"}}
 	for _, r := range g.Reports {
 		plan := cmp.Or(r.Rehearsed, r.Plan)
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%.12s\n",
-			plan, r.Run, resultOf(r).Value, cmp.Or(r.recoveryTimeRow().Text(), "-"), cmp.Or(r.Commit, "-"))
+		commit := fmt.Sprintf("%.12s", cmp.Or(r.Commit, "-"))
+		rows = append(rows, []string{plan, r.Run, resultOf(r).Value, cmp.Or(r.recoveryTimeRow().Text(), "-"), commit})
 		if r.Failure != nil {
 			failures = append(failures, fmt.Sprintf("%s: %s\n", plan, text.Line(r.Failure.Message, 1000)))
 		}
 	}
-	_ = table.Flush() // a bytes.Buffer never fails
+	b.WriteString(text.Table(3, rows))
 	fmt.Fprintf(&b, "\n%s%d of %s succeeded", strings.Join(failures, ""), len(g.Reports)-len(failures), text.Count(len(g.Reports), "run"))
 	if g.RecoveryTimeSeconds != nil {
 		fmt.Fprintf(&b, "; the recovery time of all clusters together was %s", Seconds(*g.RecoveryTimeSeconds))

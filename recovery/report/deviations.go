@@ -186,7 +186,7 @@ func (d *deviations) objects(r *Report) {
 	}
 	d.count("OptionalFailed", "optional objects failed", failed, len(failed))
 	d.count("Retried", "objects needed more than one attempt", retried, len(again))
-	when := r.foundApplied("before a restart of the controller")
+	when := foundApplied(r, "before a restart of the controller")
 	d.count("Adopted", "objects were already applied "+when+"; their times are unknown", adopted, len(adopted))
 }
 

@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -72,6 +73,11 @@ type leg struct {
 	from, to time.Time
 }
 
+func (l leg) length() time.Duration { return l.to.Sub(l.from) }
+
+// share returns the part that a leg counts for.
+func (l leg) share() Part { return cmp.Or(Part(l.phase), l.part) }
+
 // Path returns the stored critical path, or computes it.
 func (r *Report) Path() *Path {
 	if r.CriticalPath != nil {
@@ -111,8 +117,7 @@ func PathOf(r *Report) *Path {
 	path := &Path{From: from, To: to, Seconds: to.Sub(from).Seconds(), Parts: shares(w.legs, from, to)}
 	path.Steps, path.Shorter, path.ShorterSeconds = steps(w.legs)
 	if r.RecoveryTimeSeconds != nil && r.StartedAt != nil {
-		began := r.Began()
-		path.Recovery = shares(w.legs, began, began.Add(time.Duration(*r.RecoveryTimeSeconds*float64(time.Second))))
+		path.Recovery = shares(w.legs, r.Began(), r.Recovered())
 	}
 	return path
 }
@@ -124,6 +129,9 @@ func (r *Report) Began() time.Time {
 	}
 	return *r.StartedAt
 }
+
+// Recovered returns the end of the recovery time, which the run must have.
+func (r *Report) Recovered() time.Time { return r.Began().Add(Duration(*r.RecoveryTimeSeconds)) }
 
 // span returns the time from the request or the first attempt to the last known time of the run.
 func (r *Report) span() (from, to time.Time) {
@@ -180,7 +188,7 @@ func (w *walk) phase(p Phase, waves []Wave) {
 	}
 	if p.StoodStillSeconds > 0 {
 		// Only the duration of the suspension is recorded, not when it was.
-		still := w.at.Add(time.Duration(p.StoodStillSeconds * float64(time.Second)))
+		still := w.at.Add(Duration(p.StoodStillSeconds))
 		if still.After(end) {
 			still = end
 		}
@@ -197,82 +205,48 @@ func (w *walk) phase(p Phase, waves []Wave) {
 // shares returns the time of each part between two times. All legs of a phase count for that phase, so that
 // it has the same name and time in every table.
 func shares(legs []leg, from, to time.Time) []Share {
-	var order []Part
-	sums := map[Part]time.Duration{}
+	parts := []Share{}
 	var whole time.Duration
-	for _, l := range legs {
-		begin, end := l.from, l.to
-		if begin.Before(from) {
-			begin = from
+	var sums []time.Duration // up to the end of each part
+	for _, same := range text.Group(within(legs, from, to), leg.share) {
+		before := whole
+		for _, l := range same {
+			whole += l.length()
 		}
-		if end.After(to) {
-			end = to
-		}
-		if d := end.Sub(begin); d > 0 {
-			part := cmp.Or(Part(l.phase), l.part)
-			if _, known := sums[part]; !known {
-				order = append(order, part)
-			}
-			sums[part] += d
-			whole += d
-		}
+		parts, sums = append(parts, Share{Part: same[0].share(), Seconds: (whole - before).Seconds()}), append(sums, whole)
 	}
-	out := make([]Share, 0, len(order))
-	for _, part := range order {
-		out = append(out, Share{Part: part, Seconds: sums[part].Seconds()})
+	// Rounding the sums instead of the shares makes those add up to 100.
+	given := 0.0
+	for i, sum := range sums {
+		tenths := math.Round(1000 * float64(sum) / float64(whole))
+		parts[i].Percent, given = (tenths-given)/10, tenths
 	}
-	fillPercent(out, func(i int) time.Duration { return sums[order[i]] }, whole)
-	return out
+	return parts
 }
 
-// fillPercent rounds the shares to tenths of a percent that add up to 100. It rounds down first and
-// gives the rest to the shares that lost most.
-func fillPercent(out []Share, of func(int) time.Duration, whole time.Duration) {
-	if whole <= 0 {
-		return
+// within returns the parts of legs that are between two times.
+func within(legs []leg, from, to time.Time) []leg {
+	w := &walk{at: from, end: to}
+	for _, l := range legs {
+		if l.from.After(w.at) {
+			w.at = l.from
+		}
+		w.until(l.to, l.part, l.phase, l.what)
 	}
-	const all = 1000
-	type lost struct {
-		i    int
-		rest float64
-	}
-	given, rests := 0, make([]lost, len(out))
-	tenths := make([]int, len(out))
-	for i := range out {
-		exact := all * (float64(of(i)) / float64(whole))
-		tenths[i] = int(exact)
-		given += tenths[i]
-		rests[i] = lost{i, exact - float64(tenths[i])}
-	}
-	slices.SortStableFunc(rests, func(a, b lost) int { return cmp.Compare(b.rest, a.rest) })
-	for n := 0; n < len(rests) && given < all; n++ {
-		tenths[rests[n].i]++
-		given++
-	}
-	for i := range out {
-		out[i].Percent = float64(tenths[i]) / 10
-	}
+	return w.legs
 }
 
 // steps keeps the longest legs and counts the others.
 func steps(legs []leg) (kept []Step, shorter int, seconds float64) {
-	byLength := make([]int, len(legs))
-	for i := range byLength {
-		byLength[i] = i
+	byLength := slices.SortedStableFunc(slices.Values(legs), func(a, b leg) int { return cmp.Compare(b.length(), a.length()) })
+	for i, l := range byLength {
+		if i < maxSteps {
+			kept = append(kept, Step{Part: l.part, Phase: l.phase, What: l.what, StartedAt: l.from, Seconds: l.length().Seconds()})
+		} else {
+			shorter, seconds = shorter+1, seconds+l.length().Seconds()
+		}
 	}
-	slices.SortStableFunc(byLength, func(a, b int) int {
-		return cmp.Compare(legs[b].to.Sub(legs[b].from), legs[a].to.Sub(legs[a].from))
-	})
-	for _, i := range byLength[min(maxSteps, len(byLength)):] {
-		shorter++
-		seconds += legs[i].to.Sub(legs[i].from).Seconds()
-	}
-	longest := byLength[:min(maxSteps, len(byLength))]
-	slices.Sort(longest)
-	for _, i := range longest {
-		l := legs[i]
-		kept = append(kept, Step{Part: l.part, Phase: l.phase, What: l.what, StartedAt: l.from, Seconds: l.to.Sub(l.from).Seconds()})
-	}
+	slices.SortFunc(kept, func(a, b Step) int { return a.StartedAt.Compare(b.StartedAt) })
 	return kept, shorter, seconds
 }
 

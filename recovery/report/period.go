@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"text/tabwriter"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -72,7 +71,7 @@ func (p *Period) Series() (all []Series) {
 		for _, e := range entries {
 			runs = append(runs, e.Past)
 		}
-		all = append(all, Series{Title: entries[0].series, Entries: entries, Trend: TrendOf("", "", runs)})
+		all = append(all, Series{Title: entries[0].series, Entries: entries, Trend: TrendOf(runs)})
 	}
 	return all
 }
@@ -100,18 +99,16 @@ func (p *Period) Total() string {
 func (p *Period) WriteText(w io.Writer) error {
 	var b bytes.Buffer
 	for _, series := range p.Series() {
-		b.WriteString(series.Title + "\n")
-		table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-		fmt.Fprintln(table, "FINISHED\tRUN\tRTO\tRPO\tRESULT")
+		rows := [][]string{{"FINISHED", "RUN", "RTO", "RPO", "UNRESTORED", "RESULT"}}
 		for _, e := range series.Entries {
 			rto := cmp.Or(e.RTO.Value, "-")
 			if e.ObjectiveSeconds > 0 && e.RecoveryTimeSeconds != nil {
 				rto += " of " + Seconds(e.ObjectiveSeconds)
 			}
 			day := e.FinishedAt.UTC().Format(time.DateOnly)
-			fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", day, e.Run, rto, cmp.Or(e.RPO.Value, "-"), e.Verdict.Value)
+			rows = append(rows, []string{day, e.Run, rto, cmp.Or(e.RPO.Value, "-"), text.Count(e.Unrestored, "volume"), e.Verdict.Value})
 		}
-		_ = table.Flush() // a bytes.Buffer never fails
+		b.WriteString(series.Title + "\n" + text.Table(2, rows))
 		if trend := series.Trend.Sentence(); trend != "" {
 			wrap(&b, "", trend)
 		}

@@ -77,6 +77,8 @@ type Report struct {
 	Volumes []string `json:"volumes,omitempty"`
 	// GitOpsSuspended is true if the run kept Flux and Argo CD from acting. For a drill, Drilled says that.
 	GitOpsSuspended bool `json:"gitOpsSuspended,omitempty"`
+	// Traffic is set if a failover has not sent users to the new cluster. It says what is left to do.
+	Traffic string `json:"traffic,omitempty"`
 	// VerifiedKey is the ID of the key with which this process verified the report. No file can claim that.
 	VerifiedKey string `json:"-"`
 	// Loss is what was, or would have been, lost with the previous cluster.

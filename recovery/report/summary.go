@@ -139,6 +139,9 @@ func scopeOf(r *Report) string {
 	if r.Commit != "" {
 		scope += fmt.Sprintf(", with commit %.12s", r.Commit)
 	}
+	if r.Origin.From != "" {
+		scope += " of " + text.Line(r.Origin.From, maxUser)
+	}
 	if r.StartedAt != nil && r.FinishedAt != nil {
 		scope += ", from " + timestamp(r.StartedAt) + " to " + timestamp(r.FinishedAt)
 	}
@@ -187,7 +190,13 @@ func findingsOf(r *Report) (rows []Row) {
 	}
 	if v := r.Verification; v != nil {
 		objects := fmt.Sprintf("%d of %d in the cluster match their manifests%s.", v.Matched, v.Rendered, counted(v.Unhealthy, "unhealthy"))
+		if added := guardsOf(r); added > 0 {
+			objects += fmt.Sprintf(" The drill added %d of the %d, which are not from Git.", added, v.Rendered)
+		}
 		rows = append(rows, Row{Name: "objects", Value: objects})
+	}
+	if r.Traffic != "" {
+		rows = append(rows, Row{Name: "traffic", Value: "Refloat did not move it: " + r.Traffic + ".", Rating: Warning})
 	}
 	if e := r.Exposure; e != nil {
 		attack := fmt.Sprintf("Compromised since %s. The details list %s to rotate.", timestamp(&e.Since), text.Count(len(e.Secrets), "Secret"))

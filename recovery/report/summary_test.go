@@ -50,8 +50,8 @@ func TestDrillSaysThatNoDataWasRestored(t *testing.T) {
 	wantSummary(t, r,
 		"Drill of plan fleet/dev: Succeeded, missed RTO", "temporary copy", "run dev-drill-1",
 		"RTO (recovery time) 1m10s (objective 1m: missed)", "RPO (lost data) not measured (no objective)",
-		"What was not tested data No data was restored. 1 volume started empty: orders/db.",
-		"The nodes were simulated", "No check tested", "The health of 1 object could not be proven: Job a/b.",
+		"What was not tested data No backup was restored. Refloat did not restore 1 volume: orders/db.",
+		"!empty", "The drill added 1 of the 3, which are not from Git.", "The nodes were simulated", "No check tested", "The health of 1 object could not be proven: Job a/b.",
 		"suspended and never reached Git", "1 change: CronJob orders/bill is suspended.", "restrict connections",
 		"No approval was requested.", "This report is not signed.", "!critical path", "!digest")
 	if !slices.ContainsFunc(r.Deviations, func(d Deviation) bool { return d.Kind == "NotRestored" && d.Count == 1 }) {
@@ -68,15 +68,15 @@ func TestSummary(t *testing.T) {
 		"a partial restore": {func(r *Report) {
 			r.Volumes = []string{"database orders/db", "orders/db", "orders/files", "orders/logs"}
 			r.Data = &data.Record{Restored: true, Backups: []data.Backup{{Volumes: []string{"orders/db", "orders/files"}}}}
-		}, []string{"2 volumes started empty: orders/db, orders/logs.", "were not checked", "RPO (lost data) unknown", "!No data was restored"}},
+		}, []string{"not restore 2 volumes: orders/db, orders/logs.", "were not checked", "RPO (lost data) unknown", "!No backup was restored"}},
 		"a backup that was not restored": {func(r *Report) {
 			r.Data = &data.Record{Backups: []data.Backup{{Volumes: []string{"orders/db"}}}}
-		}, []string{"1 volume started empty"}},
+		}, []string{"not restore 1 volume"}},
 		"a failure during the restore": {func(r *Report) {
 			r.Simulated, r.Verification, r.Phases = false, nil, []Phase{{Name: v1beta1.PhaseWaves}}
-		}, []string{"recorded no complete restore", "!No data was restored", "!orders/db"}},
+		}, []string{"recorded no complete restore", "!No backup was restored", "!orders/db"}},
 		"a restore without details": {func(r *Report) { r.Data = &data.Record{Restored: true} },
-			[]string{"does not say which volumes", "!started empty", "!were not checked"}},
+			[]string{"does not say which volumes", "!not restore", "!were not checked"}},
 		"contents that were only read": {func(r *Report) {
 			r.Data = &data.Record{Restored: true, Backups: []data.Backup{{Volumes: []string{"orders/db", "shop/db"}}}}
 			r.Data.Proofs = []data.Proof{{Name: "orders/count"}, {Name: "shop/count", Before: map[string]string{"rows": "3"}}}
@@ -87,7 +87,7 @@ func TestSummary(t *testing.T) {
 			[]string{"Succeeded This drill does not show that data can be recovered.", "(objective 2m: met)"}},
 		"dropped findings": {func(r *Report) { r.Verification.NotProvable = 1 << 40 }, []string{"objects could not be proven."}},
 		"many volumes":     {func(r *Report) { r.Volumes = slices.Repeat([]string{"a/b"}, 40) }, []string{"40 volumes", "a/b, and 35 more."}},
-		"a rebuild":        {func(r *Report) { r.Operation = v1beta1.OperationRebuild }, []string{"1 volume got no data from a backup", "!started empty"}},
+		"a repository":     {func(r *Report) { r.Origin.From = "https://git.example.com/fleet" }, []string{"of https://git.example.com/fleet, from"}},
 		"a teardown":       {func(r *Report) { r.Operation, r.RecoveryTimeSeconds = v1beta1.OperationTeardown, nil }, []string{"!RTO", "!not tested"}},
 		"an objective for data": {func(r *Report) { r.LostWritesLimitSeconds = new(3600.0) },
 			[]string{"not measured (objective 1h: not tested)"}},
@@ -122,6 +122,7 @@ func TestNoFileIsVerified(t *testing.T) {
 
 func TestDetailsRepeatNoNoteAndListOnlyLosses(t *testing.T) {
 	r := silentDrill()
+	r.Waves = WavesOf([]Object{{ID: "Deployment a/web", Status: StatusHealthy}})
 	r.Notes = []string{"note one", "note two", "note three", "note four"}
 	r.Loss = &loss.Preview{Groups: []loss.Group{{Class: "Kubernetes", Reason: "managed by the API server", Count: 177}}}
 	r.Verification.Others = []Group{{Reason: "managed by the API server", Count: 177}, {Count: 3}}
@@ -129,7 +130,8 @@ func TestDetailsRepeatNoNoteAndListOnlyLosses(t *testing.T) {
 	if err := r.WriteText(&b); err != nil {
 		t.Fatal(err)
 	}
-	for part, want := range map[string]int{"note one": 1, "note four": 1, "managed by the API server": 0, "but expected: 180 objects": 1} {
+	for part, want := range map[string]int{"note one": 1, "note four": 1, "managed by the API server": 0, "but expected: 180 objects": 1,
+		"2 simulated": 1, "2 healthy": 0, " Simulated": 1, " Healthy": 0} {
 		if got := strings.Count(b.String(), part); got != want {
 			t.Errorf("%q is there %d times, want %d:\n%s", part, got, want, &b)
 		}
@@ -157,15 +159,15 @@ func TestPeriod(t *testing.T) {
 		t.Fatal(err)
 	}
 	const want = `Drill of plan fleet/dev, on simulated nodes
-FINISHED    RUN          RTO            RPO           RESULT
-2026-11-23  earlier      35.0s of 1m    not measured  Succeeded
-2026-11-23  dev-drill-1  1m10s of 1m    not measured  Succeeded, missed RTO
-2026-11-23  dev-drill-1  not recovered  not measured  Failed
+FINISHED    RUN          RTO            RPO           UNRESTORED  RESULT
+2026-11-23  earlier      35.0s of 1m    not measured  1 volume    Succeeded
+2026-11-23  dev-drill-1  1m10s of 1m    not measured  1 volume    Succeeded, missed RTO
+2026-11-23  dev-drill-1  not recovered  not measured  1 volume    Failed
 Median 35.0s, p90 1m10s. The last run was 35.0s slower than the one before.
 
 Rebuild of plan fleet/dev, on simulated nodes
-FINISHED    RUN          RTO          RPO           RESULT
-2026-11-23  dev-drill-1  1m10s of 1m  not measured  Succeeded, missed RTO
+FINISHED    RUN          RTO          RPO           UNRESTORED  RESULT
+2026-11-23  dev-drill-1  1m10s of 1m  not measured  1 volume    Succeeded, missed RTO
 Median 1m10s, p90 1m10s.
 
 4 runs: 1 succeeded, 2 missed an objective, 1 failed.

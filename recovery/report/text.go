@@ -5,15 +5,14 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 	"unicode"
 	"unicode/utf8"
 
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/drill"
 )
 
 const (
@@ -58,14 +57,11 @@ func (r *Report) drilled(b *bytes.Buffer) {
 // DrilledByRule counts the changes of the drill profile by rule, the most frequent first; empty
 // when there are none.
 func (r *Report) DrilledByRule() string {
-	count := map[string]int{}
-	for _, c := range r.Drilled {
-		count[c.Rule]++
-	}
-	rules := slices.SortedFunc(maps.Keys(count), func(a, b string) int { return cmp.Or(cmp.Compare(count[b], count[a]), cmp.Compare(a, b)) })
-	parts := make([]string, 0, len(rules))
-	for _, rule := range rules {
-		parts = append(parts, fmt.Sprintf("%d %s", count[rule], rule))
+	rules := text.Group(r.Drilled, func(c drill.Change) string { return c.Rule })
+	slices.SortFunc(rules, func(a, b []drill.Change) int { return cmp.Or(len(b)-len(a), cmp.Compare(a[0].Rule, b[0].Rule)) })
+	var parts []string
+	for _, changes := range rules {
+		parts = append(parts, fmt.Sprintf("%d %s", len(changes), changes[0].Rule))
 	}
 	return strings.Join(parts, ", ")
 }
@@ -82,44 +78,32 @@ func Printable(text []byte) []byte {
 }
 
 func (r *Report) head(b *bytes.Buffer) {
-	b.WriteString("\nDetails\n\n")
-	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
-	row := func(name, value string) {
-		if value != "" {
-			fmt.Fprintf(table, "%s\t%s\n", name, value)
-		}
-	}
+	var rows [][]string
 	for _, fact := range r.Rows() {
-		row(fact.Name, fact.Text())
+		rows = append(rows, []string{fact.Name, fact.Text()})
 	}
-	r.charts(row)
-	if r.Failure != nil {
-		row("failed in", string(r.Failure.Phase)+" ("+r.Failure.Reason+")")
-		row("message", r.Failure.Message)
-	}
-	_ = table.Flush() // a bytes.Buffer never fails
-}
-
-func (r *Report) charts(row func(name, value string)) {
 	for _, s := range r.Sources {
 		if s.Version != "" {
-			row("chart", fmt.Sprintf("%s %s (%s)", strings.TrimSpace(s.URL+" "+s.Chart), s.Version, s.Digest))
+			rows = append(rows, []string{"chart", fmt.Sprintf("%s %s (%s)", strings.TrimSpace(s.URL+" "+s.Chart), s.Version, s.Digest)})
 		} else {
-			row("source", fmt.Sprintf("%s %s (%s)", s.URL, s.Requested, s.Revision))
+			rows = append(rows, []string{"source", fmt.Sprintf("%s %s (%s)", s.URL, s.Requested, s.Revision)})
 		}
 	}
+	if f := r.Failure; f != nil {
+		rows = append(rows, []string{"failed in", string(f.Phase) + " (" + f.Reason + ")"}, []string{"message", f.Message})
+	}
+	b.WriteString("\nDetails\n\n" + text.Table(2, rows))
 }
 
 func (r *Report) phases(b *bytes.Buffer) {
 	if len(r.Phases) == 0 {
 		return
 	}
-	b.WriteString("\nphases\n")
-	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
+	var rows [][]string
 	for _, p := range r.Phases {
-		fmt.Fprintf(table, "  %s\t%s\t%s\n", p.Name, Seconds(p.Seconds), p.Message)
+		rows = append(rows, []string{"", string(p.Name), Seconds(p.Seconds), p.Message})
 	}
-	_ = table.Flush()
+	b.WriteString("\nphases\n" + text.Table(2, rows))
 }
 
 func (r *Report) path(b *bytes.Buffer) {
@@ -127,12 +111,11 @@ func (r *Report) path(b *bytes.Buffer) {
 	if p == nil {
 		return
 	}
-	fmt.Fprintf(b, "\ncritical path: %s\n", Seconds(p.Seconds))
-	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
+	var rows [][]string
 	for _, s := range p.Parts {
-		fmt.Fprintf(table, "  %s\t%s\t%.1f%%\n", s.Part, Seconds(s.Seconds), s.Percent)
+		rows = append(rows, []string{"", string(s.Part), Seconds(s.Seconds), fmt.Sprintf("%.1f%%", s.Percent)})
 	}
-	_ = table.Flush()
+	fmt.Fprintf(b, "\ncritical path: %s\n%s", Seconds(p.Seconds), text.Table(2, rows))
 }
 
 // shownElsewhere are the deviations that other parts of the text already show.
@@ -159,10 +142,10 @@ func (r *Report) waves(b *bytes.Buffer) {
 		return
 	}
 	var all []Object
-	adopted := 0
 	for _, wave := range r.Waves {
 		all = append(all, wave.Objects...)
 	}
+	adopted := 0
 	for _, o := range all {
 		if o.Adopted {
 			adopted++
@@ -170,15 +153,15 @@ func (r *Report) waves(b *bytes.Buffer) {
 	}
 	fmt.Fprintf(b, "\nwaves: %s in %s", text.Count(len(all), "object"), text.Count(len(r.Waves), "wave"))
 	if adopted > 0 {
-		fmt.Fprintf(b, ", %d already applied %s", adopted, r.foundApplied("before a restart"))
+		fmt.Fprintf(b, ", %d already applied %s", adopted, foundApplied(r, "before a restart"))
 	}
 	b.WriteString("; the slowest:\n")
 	slices.SortStableFunc(all, func(x, y Object) int { return cmp.Compare(y.Seconds, x.Seconds) })
-	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
+	var rows [][]string
 	for _, o := range all[:min(slowest, len(all))] {
-		fmt.Fprintf(table, "  %s\t%s\t%s\t%s\n", Seconds(o.Seconds), o.ID, o.Status, o.Origin)
+		rows = append(rows, []string{"", Seconds(o.Seconds), o.ID, r.StatusOf(&o), o.Origin})
 	}
-	_ = table.Flush()
+	b.WriteString(text.Table(2, rows))
 	for _, o := range all {
 		if o.Optional && !o.Settled() {
 			fmt.Fprintf(b, "  optional object failed: %s (%s): %s\n", o.ID, o.Origin, o.Message)
@@ -191,7 +174,7 @@ func (r *Report) verification(b *bytes.Buffer) {
 	if v == nil {
 		return
 	}
-	b.WriteString("\nverification: " + v.Summary() + "\n")
+	b.WriteString("\nverification: " + r.VerificationSummary() + "\n")
 	for _, list := range v.Details.Named() {
 		writeFindings(b, list.Name, list.Findings)
 	}
@@ -228,10 +211,31 @@ func (r *Report) loss(b *bytes.Buffer) {
 	}
 }
 
+// HealthWord returns the word for objects that report no problem. On simulated nodes, a workload does so although nothing runs.
+func HealthWord(simulated bool) string {
+	if simulated {
+		return "simulated"
+	}
+	return "healthy"
+}
+
+// StatusOf returns the status of an object for readers.
+func (r *Report) StatusOf(o *Object) string {
+	if r.Simulated && o.Status == StatusHealthy {
+		return "Simulated"
+	}
+	return o.Status
+}
+
+// VerificationSummary is the Summary of the report's verification, which must exist, for its kind of nodes.
+func (r *Report) VerificationSummary() string { return r.Verification.summary(r.Simulated) }
+
 // Summary returns the counts in one line.
-func (v *Verification) Summary() string {
-	s := fmt.Sprintf("%d of %d objects match; %d missing, %d changed, %d extra; health: %d healthy, %d unhealthy, %d not provable",
-		v.Matched, v.Rendered, v.Missing, v.Changed, v.Extra, v.Healthy, v.Unhealthy, v.NotProvable)
+func (v *Verification) Summary() string { return v.summary(false) }
+
+func (v *Verification) summary(simulated bool) string {
+	s := fmt.Sprintf("%d of %d objects match; %d missing, %d changed, %d extra; health: %d %s, %d unhealthy, %d not provable",
+		v.Matched, v.Rendered, v.Missing, v.Changed, v.Extra, v.Healthy, HealthWord(simulated), v.Unhealthy, v.NotProvable)
 	s += v.caveats() + counted(v.Exempt, "exemptions used")
 	if v.Thorough {
 		s += "; every object was compared with a dry run"
@@ -247,7 +251,7 @@ func (v *Verification) Verdict() string {
 	s := fmt.Sprintf("%d of %d objects match", v.Matched, v.Rendered)
 	s += counted(v.Extra, "extra") + v.caveats()
 	if v.StableSeconds > 0 {
-		s += ", stable for " + text.Duration(time.Duration(v.StableSeconds*float64(time.Second)))
+		s += ", stable for " + text.Duration(Duration(v.StableSeconds))
 	}
 	if v.NotProvable > 0 {
 		s += fmt.Sprintf("; the health of %d is not provable", v.NotProvable)
@@ -273,31 +277,15 @@ func counted(count int, what string) string {
 }
 
 // Seconds formats a duration, with tenths below a minute.
-func Seconds(s float64) string {
-	d := time.Duration(s * float64(time.Second))
-	if d >= time.Minute {
-		return text.Duration(d.Round(time.Second))
-	}
-	return fmt.Sprintf("%.1fs", s)
-}
+func Seconds(s float64) string { return text.Seconds(Duration(s)) }
+
+// Duration converts the seconds of a report.
+func Duration(seconds float64) time.Duration { return time.Duration(seconds * float64(time.Second)) }
 
 func writeFindings(b *bytes.Buffer, name string, findings []Finding) {
-	var details []string
-	sharing := map[string][]Finding{}
-	for _, f := range findings {
-		detail := f.Explained()
-		if _, seen := sharing[detail]; !seen {
-			details = append(details, detail)
-		}
-		sharing[detail] = append(sharing[detail], f)
-	}
-	for _, detail := range details {
-		line := "  " + name
-		if detail != "" {
-			line += ": " + detail
-		}
-		b.WriteString(line + "\n")
-		for _, f := range sharing[detail] {
+	for _, sharing := range text.Group(findings, Finding.Explained) {
+		b.WriteString("  " + strings.TrimSuffix(name+": "+sharing[0].Explained(), ": ") + "\n")
+		for _, f := range sharing {
 			b.WriteString("    " + strings.TrimRight(f.ID+"  "+f.Origin, " ") + "\n")
 		}
 	}
@@ -312,7 +300,7 @@ func (f Finding) Explained() string {
 }
 
 // foundApplied returns why objects were already applied: by the failed run, or the given restart.
-func (r *Report) foundApplied(restart string) string {
+func foundApplied(r *Report, restart string) string {
 	if r.Retried != nil {
 		return "by the failed run"
 	}

@@ -74,11 +74,10 @@ func (r *Report) Past() Past {
 	if r.RecoveryTimeSeconds == nil || r.StartedAt == nil {
 		return p
 	}
-	from := r.Began()
 	if r.Retried != nil {
-		p.Phases = append(p.Phases, PhaseTime{Name: v1beta1.Phase(PartEarlier), Seconds: max(r.StartedAt.Sub(from).Seconds(), 0)})
+		p.Phases = append(p.Phases, PhaseTime{Name: v1beta1.Phase(PartEarlier), Seconds: max(r.StartedAt.Sub(r.Began()).Seconds(), 0)})
 	}
-	recovered := from.Add(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)))
+	recovered := r.Recovered()
 	for _, phase := range r.Phases {
 		end := recovered
 		if phase.FinishedAt != nil && phase.FinishedAt.Before(recovered) {
@@ -114,37 +113,31 @@ func HistoryOf(runs []v1beta1.RecoveryRun, plan string, before time.Time, most i
 
 // Trend shows the recovery times of a plan.
 type Trend struct {
-	Namespace string `json:"namespace,omitempty"`
-	Plan      string `json:"plan"`
 	// Runs has the oldest first.
-	Runs []Past `json:"runs"`
+	Runs []Past
 	// Measured is the number of recovery times of successful runs. P50Seconds and P90Seconds are
 	// their percentiles.
-	Measured   int      `json:"measured"`
-	P50Seconds *float64 `json:"p50Seconds,omitempty"`
-	P90Seconds *float64 `json:"p90Seconds,omitempty"`
+	Measured               int
+	P50Seconds, P90Seconds *float64
 	// Change compares the last measured run with an earlier one.
-	Change *Shift `json:"change,omitempty"`
+	Change *Shift
 }
 
 // Shift compares a run with the last one before it that has the same operation and is also
 // simulated, or also real.
 type Shift struct {
-	Run     string  `json:"run"`
-	Against string  `json:"against"`
-	Seconds float64 `json:"seconds"`
-	Percent float64 `json:"percent"`
+	Run     string
+	Against string
+	Seconds float64
+	Percent float64
 	// Phase is the phase that contributed most to the difference, and PhaseSeconds by how much.
-	Phase        v1beta1.Phase `json:"phase,omitempty"`
-	PhaseSeconds float64       `json:"phaseSeconds,omitempty"`
+	Phase        v1beta1.Phase
+	PhaseSeconds float64
 }
 
 // TrendOf expects the oldest run first.
-func TrendOf(namespace, plan string, runs []Past) *Trend {
-	t := &Trend{Namespace: namespace, Plan: plan, Runs: runs}
-	if runs == nil {
-		t.Runs = []Past{}
-	}
+func TrendOf(runs []Past) *Trend {
+	t := &Trend{Runs: runs}
 	var times []float64
 	for _, p := range runs {
 		if p.measured() {
@@ -156,9 +149,9 @@ func TrendOf(namespace, plan string, runs []Past) *Trend {
 		slices.Sort(times)
 		t.P50Seconds, t.P90Seconds = nearest(times, 50), nearest(times, 90)
 	}
-	for i := len(runs) - 1; i >= 0 && t.Change == nil; i-- {
-		if runs[i].measured() {
-			t.Change = changeOf(runs[i], runs[:i])
+	for i, p := range slices.Backward(runs) {
+		if p.measured() {
+			t.Change = changeOf(p, runs[:i])
 			break
 		}
 	}

@@ -36,7 +36,7 @@ func TestTrendNamesThePhase(t *testing.T) {
 		"none":       {nil, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(test.want, TrendOf("fleet", "shop", test.runs).Change); diff != "" {
+			if diff := cmp.Diff(test.want, TrendOf(test.runs).Change); diff != "" {
 				t.Error(diff)
 			}
 		})
@@ -48,7 +48,7 @@ func TestPercentiles(t *testing.T) {
 	for i := range 10 {
 		runs = append(runs, past(fmt.Sprint(i), v1beta1.OperationDrill, float64(100-10*i)))
 	}
-	trend := TrendOf("", "shop", runs)
+	trend := TrendOf(runs)
 	if trend.Measured != 10 || *trend.P50Seconds != 50 || *trend.P90Seconds != 90 {
 		t.Errorf("%d measured, p50 %v, p90 %v", trend.Measured, *trend.P50Seconds, *trend.P90Seconds)
 	}

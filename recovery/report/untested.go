@@ -7,7 +7,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
 
@@ -32,7 +31,7 @@ func untested(r *Report) (rows []Row) {
 	add("health", untestedHealth(r.Verification))
 	add("GitOps", untestedGitOps(r))
 	add("drill changes", untestedByDrill(r))
-	if slices.ContainsFunc(r.Drilled, func(c drill.Change) bool { return c.Rule == ruleGuard }) {
+	if guardsOf(r) > 0 {
 		add("connections", "The drill added policies that restrict connections from the copy to other systems.")
 	}
 	if len(r.Unread) > 0 {
@@ -89,7 +88,7 @@ func untestedData(r *Report) string {
 	case restoreUnknown(r):
 		sentences = append(sentences, "The run recorded no complete restore of data.")
 	case r.NoRestore():
-		sentences = append(sentences, "No data was restored.")
+		sentences = append(sentences, "No backup was restored.")
 	case len(r.Data.Backups) == 0:
 		sentences = append(sentences, "This report does not say which volumes were restored.")
 	case len(r.Data.Proofs) == 0:
@@ -99,11 +98,8 @@ func untestedData(r *Report) string {
 		sentences = append(sentences, "The contents of "+volumes+" were not compared with the original.")
 	}
 	if left := notRestored(r); len(left) > 0 {
-		fate := "got no data from a backup" // it can still have that of a kept disk, or of a standby
-		if r.Operation == v1beta1.OperationDrill && r.Verification != nil {
-			fate = "started empty"
-		}
-		sentences = append(sentences, fmt.Sprintf("%s %s: %s.", text.Count(len(left), "volume"), fate, named(left, ", ")))
+		// They need not be empty: an operator, a kept disk or a standby can have filled them.
+		sentences = append(sentences, fmt.Sprintf("Refloat did not restore %s: %s.", text.Count(len(left), "volume"), named(left, ", ")))
 	}
 	return strings.Join(append(sentences, "Databases and storage outside the cluster are not covered."), " ")
 }
@@ -125,6 +121,16 @@ func untestedHealth(v *Verification) string {
 
 // The rules of the drill profile that the summary treats separately.
 const ruleGitOps, ruleGuard = "GitOps", "Guard"
+
+// guardsOf counts the objects that the drill added to those of the repository.
+func guardsOf(r *Report) (count int) {
+	for _, c := range r.Drilled {
+		if c.Rule == ruleGuard {
+			count++
+		}
+	}
+	return count
+}
 
 func untestedGitOps(r *Report) string {
 	suspended := r.GitOpsSuspended

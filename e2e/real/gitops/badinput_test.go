@@ -55,7 +55,7 @@ func assertSays(t testing.TB, r user.Result, code int, sentences ...string) {
 		t.Errorf("the exit code is %d, want %d", r.Code, code)
 	}
 	for _, sentence := range sentences {
-		if !strings.Contains(r.Stderr+r.Stdout, sentence) {
+		if !user.Has(r.Stderr+r.Stdout, sentence) {
 			t.Errorf("the output lacks %q", sentence)
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
 // TestNights lets a schedule delete and rebuild a cluster NIGHTS times, with the default policies and a commit on each
@@ -203,7 +204,7 @@ func (b *bed) wakeWithBadTemplate(template, says string) *cluster {
 	b.edit(publishBad)
 	const fellBack = 5
 	woken := b.Run("wake", plan)
-	if b.t.Log(woken.Stderr); woken.Code != fellBack || !strings.Contains(woken.Stderr, says) {
+	if b.t.Log(woken.Stderr); woken.Code != fellBack || !user.Has(woken.Stderr, says) {
 		b.t.Fatalf("the wake exits with %d, and must say %q", woken.Code, says)
 	}
 	last := b.lastRun()

@@ -22,6 +22,7 @@ func Crowded() *report.Report {
 	r.RequestedBy, r.Reason, r.Approval.By, r.Approval.Reason = prose, prose, prose, prose
 	r.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseCleanup, Reason: v1beta1.ReasonCleanupFailed, Message: prose}
 	r.Data, r.LossUnknown = &data.Record{Summary: prose, Restored: true}, prose
+	r.Origin.From = "https://" + strings.Repeat(name+"/", 5)
 	r.Exposure = &report.Exposure{Since: T0}
 	r.DownSince, r.DowntimeSeconds = r.RequestedAt, r.RecoveryTimeSeconds
 	const envelope = `{"payloadType": "application/vnd.refloat.report+json", "payload": "e30=", "signatures": [{"keyid": %q}]}`

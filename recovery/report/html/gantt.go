@@ -88,7 +88,7 @@ func ganttOf(r *report.Report, path *report.Path) *gantt {
 	g := &gantt{Width: ganttWidth, Top: ganttTop}
 	row := g.row("critical path", 0, "")
 	for _, step := range path.Steps {
-		end := step.StartedAt.Add(time.Duration(step.Seconds * float64(time.Second)))
+		end := step.StartedAt.Add(report.Duration(step.Seconds))
 		title := fmt.Sprintf("%s: %s, %s", step.Part, step.What, report.Seconds(step.Seconds))
 		row.Bars = append(row.Bars, s.bar(step.StartedAt, end, partClass(step.Part), title, row))
 	}
@@ -117,8 +117,7 @@ func ganttOf(r *report.Report, path *report.Path) *gantt {
 		}
 	}
 	if r.RecoveryTimeSeconds != nil && r.StartedAt != nil {
-		recoveredAt := r.Began().Add(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)))
-		g.line(s, "recovered", "recovered "+report.Seconds(*r.RecoveryTimeSeconds), recoveredAt, 28)
+		g.line(s, "recovered", "recovered "+report.Seconds(*r.RecoveryTimeSeconds), r.Recovered(), 28)
 	}
 	return g
 }
@@ -128,7 +127,7 @@ func objectiveAt(r *report.Report) time.Time {
 	if r.Objective == nil || r.StartedAt == nil || r.Operation == v1beta1.OperationTeardown {
 		return time.Time{}
 	}
-	return r.Began().Add(time.Duration(r.Objective.RecoveryTimeSeconds * float64(time.Second)))
+	return r.Began().Add(report.Duration(r.Objective.RecoveryTimeSeconds))
 }
 
 func (g *gantt) row(label string, indent int, class string) *ganttRow {

@@ -23,7 +23,7 @@ var style string
 
 var pageFuncs = template.FuncMap{
 	"times": times, "stamp": text.Timestamp, "seconds": report.Seconds, "clip": clip, "px": px,
-	"trend": trendOf, "partClass": partClass, "changes": changes,
+	"trend": trendOf, "partClass": partClass, "changes": changes, "listed": listed, "unlisted": unlisted,
 }
 
 var page = template.Must(template.New("page").Funcs(pageFuncs).Parse(pageText))

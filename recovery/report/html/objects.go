@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -22,40 +21,14 @@ type waveView struct {
 
 type objectRow struct{ ID, Status, Class, Message, At, Time, Tries, Origin string }
 
-type verificationView struct {
-	Summary, Class string
-	Lists          []findingList
-	Others         []report.Group
-}
-
-type findingList struct {
-	Name, More string
-	Count      int
-	Rows       []report.Finding
-}
-
 type lossView struct {
 	Sum, More string
 	Rows      []loss.Item
 }
 
-type drilledView struct {
-	Sum, More string
-	Count     int
-	Rows      []drill.Change
-}
-
-func drilledOf(r *report.Report) *drilledView {
-	n := len(r.Drilled)
-	if n == 0 {
-		return nil
-	}
-	v := &drilledView{Sum: r.DrilledByRule(), Count: n, Rows: r.Drilled[:min(n, maxFindings)]}
-	if left := n - len(v.Rows); left > 0 {
-		v.More = fmt.Sprintf("%d more are in the JSON report", left)
-	}
-	return v
-}
+// listed returns how many of some findings or changes the page shows, and unlisted how many it leaves out.
+func listed(all int) int   { return min(all, maxFindings) }
+func unlisted(all int) int { return all - listed(all) }
 
 const (
 	// maxFindings is per kind, maxChanges per finding.
@@ -72,10 +45,6 @@ const (
 // the slowest. The others are only counted.
 func (v *view) waves(r *report.Report, budget int) {
 	shown := choose(r, budget)
-	began := time.Time{}
-	if r.StartedAt != nil {
-		began = *r.StartedAt
-	}
 	total, left := 0, 0
 	for i, w := range r.Waves {
 		wave := waveView{Number: w.Number}
@@ -93,7 +62,7 @@ func (v *view) waves(r *report.Report, budget int) {
 				left++
 				continue
 			}
-			wave.Rows = append(wave.Rows, rowOf(o, began))
+			wave.Rows = append(wave.Rows, rowOf(r, o))
 		}
 		total += len(w.Objects)
 		wave.Summary = fmt.Sprintf("%s, %d done", text.Count(len(w.Objects), "object"), healthy)
@@ -151,10 +120,10 @@ func choose(r *report.Report, budget int) map[place]bool {
 	return shown
 }
 
-func rowOf(o *report.Object, began time.Time) objectRow {
+func rowOf(r *report.Report, o *report.Object) objectRow {
 	row := objectRow{
 		ID:      o.ID,
-		Status:  o.Status,
+		Status:  r.StatusOf(o),
 		Message: text.Shorten(o.Message, maxMessage),
 		Origin:  o.Origin,
 		Time:    report.Seconds(o.Seconds),
@@ -163,8 +132,8 @@ func rowOf(o *report.Object, began time.Time) objectRow {
 	switch {
 	case o.Adopted:
 		row.Tries, row.Time = "already applied", ""
-	case o.StartedAt != nil && !began.IsZero():
-		row.At = "+" + report.Seconds(o.StartedAt.Sub(began).Seconds())
+	case o.StartedAt != nil && r.StartedAt != nil:
+		row.At = "+" + report.Seconds(o.StartedAt.Sub(*r.StartedAt).Seconds())
 	}
 	switch {
 	case !o.Settled() && o.Optional:
@@ -201,28 +170,6 @@ func reach(w report.Wave) (from, to time.Time) {
 	return from, to
 }
 
-func verificationOf(v *report.Verification) *verificationView {
-	if v == nil {
-		return nil
-	}
-	out := &verificationView{Summary: v.Summary(), Class: "bad", Others: v.Others}
-	if v.Matches() {
-		out.Class = "good"
-	}
-	for _, list := range v.Details.Named() {
-		if len(list.Findings) == 0 {
-			continue
-		}
-		l := findingList{Name: list.Name, Count: len(list.Findings)}
-		if left := len(list.Findings) - maxFindings; left > 0 {
-			l.More = fmt.Sprintf("%d more are in the JSON report", left)
-		}
-		l.Rows = list.Findings[:min(maxFindings, l.Count)]
-		out.Lists = append(out.Lists, l)
-	}
-	return out
-}
-
 func changes(all []report.Change) []string {
 	var out []string
 	for _, c := range all[:min(maxChanges, len(all))] {
@@ -250,7 +197,7 @@ func lossOf(p *loss.Preview) *lossView {
 		out.Sum += " The objects are in snapshot " + p.Snapshot + "."
 	}
 	all := append(slices.Clone(p.Lost), p.Volumes...)
-	out.Rows = all[:min(maxFindings, len(all))]
+	out.Rows = all[:listed(len(all))]
 	if left := len(all) - len(out.Rows) + p.LeftOut; left > 0 {
 		out.More = fmt.Sprintf("%d more are not shown", left)
 	}

@@ -20,10 +20,8 @@ type view struct {
 	Recovery          map[report.Part]string
 	Gantt             *gantt
 	Gates             []report.Object
-	Drilled           *drilledView
 	Waves             []waveView
 	WavesSum, LeftOut string
-	V                 *verificationView
 	Loss              *lossView
 	Trend             *trendView
 }
@@ -38,8 +36,7 @@ func viewOf(r *report.Report, budget int) *view {
 	summary := report.SummaryOf(r)
 	v := &view{
 		Title: summary.Title + ": " + summary.Result.Value, Style: Sheet(), R: r, Summary: summary, Notes: report.FurtherNotes(r),
-		Path: r.Path(), Gates: r.SlowestGates(maxGates), V: verificationOf(r.Verification),
-		Loss: lossOf(r.Loss), Drilled: drilledOf(r),
+		Path: r.Path(), Gates: r.SlowestGates(maxGates), Loss: lossOf(r.Loss),
 	}
 	if v.Path != nil {
 		v.Gantt = ganttOf(r, v.Path)
@@ -51,7 +48,7 @@ func viewOf(r *report.Report, budget int) *view {
 	v.waves(r, budget)
 	if len(r.History) > 0 {
 		runs := append(append([]report.Past{}, r.History...), r.Past())
-		v.Trend = trendOf(report.TrendOf(r.Namespace, r.Plan, runs))
+		v.Trend = trendOf(report.TrendOf(runs))
 	}
 	return v
 }

@@ -29,7 +29,7 @@ func Write(w io.Writer, r *report.Report) error {
 		fmt.Fprintf(b, "\n**Failed in %s (%s):** %s\n", code(string(f.Phase)), code(f.Reason), code(f.Message))
 	}
 	path(b, r)
-	verification(b, r.Verification)
+	verification(b, r)
 	deviations(b, r.Notable())
 	notes(b, report.FurtherNotes(r))
 	if _, err := w.Write(b.Bytes()); err != nil {
@@ -92,11 +92,12 @@ func path(b *bytes.Buffer, r *report.Report) {
 	}
 }
 
-func verification(b *bytes.Buffer, v *report.Verification) {
+func verification(b *bytes.Buffer, r *report.Report) {
+	v := r.Verification
 	if v == nil {
 		return
 	}
-	fmt.Fprintf(b, "\n### Verification\n\n%s\n", v.Summary())
+	fmt.Fprintf(b, "\n### Verification\n\n%s\n", r.VerificationSummary())
 	for _, list := range v.Details.Named() {
 		if !list.Mismatch || len(list.Findings) == 0 {
 			continue

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -115,7 +114,7 @@ func success(run *v1beta1.RecoveryRun, answer string) []string {
 // fitted returns an answer with its details in one line if that fits. Otherwise the details come first, and the
 // answer gets their summary.
 func fitted(answer, details, summary string) []string {
-	if line := answer + ": " + details; utf8.RuneCountInString(line) <= text.Columns {
+	if line := answer + ": " + details; text.Fits(line) {
 		return []string{line}
 	}
 	return []string{"  " + details, answer + summary}

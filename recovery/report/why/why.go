@@ -15,13 +15,14 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/states"
 )
 
 // Finished is the Next of a run after which nothing happens.
 const Finished = "the run has finished"
 
-// Answer is the explanation of one run.
+// Answer is the explanation of one run, or of a failover policy. That has no operation.
 type Answer struct {
 	Run       string            `json:"run"`
 	Plan      string            `json:"plan"`
@@ -108,6 +109,9 @@ func (by adviser) succeeded(run *v1beta1.RecoveryRun, a Answer) Answer {
 			what = "see what each restored backup lacks: "
 		}
 		a.Do = append(a.Do, what+by.refloat("report", run.Name, "-v"))
+	}
+	if note := report.TrafficNote(run); note != "" {
+		a.Do = append(a.Do, note)
 	}
 	for _, note := range []string{recovery.NotAsBefore(run), recovery.PointNote(run), recovery.SuspensionNote(recovery.ScopeOf(run))} {
 		if note != "" {

@@ -2,14 +2,14 @@ package cli
 
 import (
 	"encoding/json"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"github.com/spf13/pflag"
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Format is the value of -o: json, yaml, a further format of the command, or empty for text.
@@ -80,9 +80,6 @@ func (o Format) Print(w io.Writer, v interface{ WriteText(io.Writer) error }) er
 
 // WriteTable prints rows in aligned columns.
 func WriteTable(w io.Writer, rows [][]string) error {
-	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
-	for _, row := range rows {
-		fmt.Fprintln(table, strings.Join(row, "\t"))
-	}
-	return table.Flush()
+	_, err := io.WriteString(w, text.Table(3, rows))
+	return err
 }

@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 
 	"golang.org/x/term"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Env is what every command gets from its caller: the streams, the variables and the global flags.
@@ -22,7 +25,17 @@ type Env struct {
 func (env Env) Verbose() bool { return env.Access != nil && env.Details }
 
 // Say writes a message for the user. Packages below cmd take it as their way to report progress.
-func (env Env) Say(format string, args ...any) { Line(env.Err, format, args...) }
+// Notes and warnings are prose. Other messages keep their line, because scripts read names from them.
+func (env Env) Say(format string, args ...any) {
+	if text.HasAnyPrefix(strings.TrimSpace(format), "note: ", "warning: ") {
+		env.Prose(fmt.Sprintf(format, args...))
+	} else {
+		Line(env.Err, format, args...)
+	}
+}
+
+// Prose writes paragraphs for the user, wrapped to fit the terminal.
+func (env Env) Prose(paragraphs ...string) { fmt.Fprint(env.Err, text.Fill(paragraphs...)) }
 
 // SayEach writes one message for each item.
 func (env Env) SayEach(format string, items []string) {

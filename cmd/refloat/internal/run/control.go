@@ -3,7 +3,7 @@ package run
 import (
 	"context"
 	"errors"
-	"strings"
+	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -75,12 +75,12 @@ it is stopped: two active clusters destroy data.`,
 				return ConfirmName(env, "the run deletes", run.Namespace, cluster, confirmed)
 			}
 			if recovery.AwaitedDigest(run) != "" && !unfenced {
-				env.Say("%s", strings.Join(run.Status.Consequences, "\n"))
+				env.Prose(run.Status.Consequences...)
 			}
 			approval, err := request.Approve(ctx, c, run, consent)
 			if err == nil {
-				env.Say("%s approved the %s of cluster %s at commit %.12s. Watch: refloat run watch %s -n %s",
-					approval.Spec.ApprovedBy, run.Spec.Operation, recovery.OutgoingSide(run).Cluster, run.Status.Pinned.Commit, run.Name, run.Namespace)
+				env.Prose(fmt.Sprintf("%s approved the %s of cluster %s at commit %.12s. Watch: refloat run watch %s -n %s",
+					approval.Spec.ApprovedBy, run.Spec.Operation, recovery.OutgoingSide(run).Cluster, run.Status.Pinned.Commit, run.Name, run.Namespace))
 			}
 			return approval, err
 		})

@@ -9,7 +9,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
-	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -72,7 +71,7 @@ func withResult(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	}
 	run = run.DeepCopy()
 	recovery.RecordFinish(run, recovery.Current(run).StartedAt.Time)
-	when := status.When(until, time.Now()) + until.Local().Format(" MST")
+	when := localTime(until, time.Now())
 	run.Status.Phases[len(run.Status.Phases)-1].Message = "Cluster " + run.Status.Target.Name + " stays until " + when
 	return run
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -116,7 +118,8 @@ func getObjects(ctx context.Context, env cli.Env, noun string, o getOptions) err
 		sayNone(env, noun, namespace)
 		return nil
 	}
-	return cli.WriteTable(env.Out, rowsOf(table, o.all, time.Now()))
+	_, err = io.WriteString(env.Out, tableText(table, o.all, time.Now()))
+	return err
 }
 
 // sayNone says that a list is empty, and how to look further.
@@ -135,31 +138,48 @@ func describeNamespace(namespace string) string {
 	return fmt.Sprintf("namespace %q", namespace)
 }
 
-// rowsOf returns the header and the rows of a table, with the columns that kubectl shows by default.
-// Times are in the zone of now.
-func rowsOf(table metav1.Table, namespaces bool, now time.Time) [][]string {
-	const maxCell = 300
-	rows := make([][]string, 1+len(table.Rows))
-	if namespaces {
-		rows[0] = []string{"NAMESPACE"}
-		for i, row := range table.Rows {
-			var object metav1.PartialObjectMetadata
-			_ = json.Unmarshal(row.Object.Raw, &object) // without the metadata, the cell is empty
-			rows[i+1] = []string{object.Namespace}
+// tableText returns a table with the columns that kubectl shows by default, and times in the zone of now. If it is too
+// wide for the terminal, the columns with sentences or long names become notes below it.
+func tableText(table metav1.Table, namespaces bool, now time.Time) string {
+	const maxCell, maxWord = 300, 24
+	full, names := make([][]string, 1+len(table.Rows)), make([]string, len(table.Rows))
+	for i, row := range table.Rows {
+		var object metav1.PartialObjectMetadata
+		_ = json.Unmarshal(row.Object.Raw, &object) // without the metadata, the names are empty
+		names[i] = object.Name
+		if namespaces {
+			full[0], full[i+1] = []string{"NAMESPACE"}, []string{object.Namespace}
+			names[i] = object.Namespace + "/" + object.Name
 		}
 	}
+	narrow := slices.Clone(full) // appending copies a row, which has no spare capacity
+	var notes []note
 	for n, column := range table.ColumnDefinitions {
 		if column.Priority > 0 {
 			continue
 		}
-		rows[0] = append(rows[0], strings.ToUpper(column.Name))
-		for i, row := range table.Rows {
+		cells, long := []string{strings.ToUpper(column.Name)}, false
+		for _, row := range table.Rows {
 			cell := none
 			if n < len(row.Cells) && row.Cells[n] != nil {
-				cell = text.Printable(localTimes(fmt.Sprint(row.Cells[n]), now), maxCell)
+				cell = fmt.Sprint(row.Cells[n])
 			}
-			rows[i+1] = append(rows[i+1], cell)
+			long = long || len(cell) > maxWord || strings.Contains(cell, " ")
+			cells = append(cells, text.Printable(localTimes(cell, now), maxCell))
+		}
+		for i, cell := range cells {
+			full[i] = append(full[i], cell)
+			if n == 0 || !long {
+				narrow[i] = append(narrow[i], cell)
+			} else if i > 0 && cell != none {
+				notes = append(notes, note{names[i-1], strings.ToLower(column.Name) + ": " + cell})
+			}
 		}
 	}
-	return rows
+	whole := text.Table(3, full)
+	tooWide := slices.ContainsFunc(strings.Split(whole, "\n"), func(line string) bool { return !text.Fits(line) })
+	if !tooWide || len(notes) == 0 {
+		return whole
+	}
+	return text.Table(3, narrow) + "\n" + notesText(notes, len(names))
 }

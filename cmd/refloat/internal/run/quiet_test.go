@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/fakeapi"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/progress"
+	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
 // succeededAfter returns a run that has passed some phases.
@@ -132,8 +133,11 @@ func TestAFailoverWithoutASwitchHookSaysSo(t *testing.T) {
 		run.Status.Pinned.FromPlan.Failover = &v1beta1.PlanFailover{Switch: test.hooks}
 		var out bytes.Buffer
 		newRunView(&out, false).result(run)
-		if strings.Contains(out.String(), "point DNS at the new cluster yourself") != test.says {
-			t.Errorf("%s prints:\n%s", name, &out)
+		page, summary := fmt.Sprint(why.Explain(run, time.Time{}, "").Do), fmt.Sprint(report.SummaryOf(report.Build(run, nil)))
+		for _, shown := range []string{out.String(), page, summary} {
+			if strings.Contains(shown, "point DNS at the new cluster yourself") != test.says {
+				t.Errorf("%s shows:\n%s", name, shown)
+			}
 		}
 	}
 }

@@ -85,7 +85,7 @@ func TestOldDataIsNoSlowRecovery(t *testing.T) {
 		wantShown(t, shown, "json html markdown junit", "DataTooOld")
 		wantShown(t, shown, "text", "lost writes 1h (objective 1m: missed)", "!1h: missed", "!restored no data")
 		wantShown(t, shown, "follow", "data: restored 1 volume, contents not checked", ", lost writes 1h (objective 1m missed)", "!1h missed")
-		wantShown(t, shown, "period", " 1h Succeeded, missed RPO", "!missed RTO")
+		wantShown(t, shown, "period", " 1h 0 volumes Succeeded, missed RPO", "!missed RTO")
 		wantShown(t, shown, "why", "lost the writes of 1h", "!where the time went")
 		wantShown(t, shown, "exit", "true")
 	}

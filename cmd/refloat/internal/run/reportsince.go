@@ -66,7 +66,7 @@ func reportSince(ctx context.Context, env cli.Env, o *reportOptions, plan string
 	case found.period.Len() == 0:
 		return cli.OrUnknown(fmt.Errorf("found no reports of %s", selection))
 	}
-	env.Say("%s", found.period.Evidence)
+	env.Prose(found.period.Evidence)
 	return nil
 }
 

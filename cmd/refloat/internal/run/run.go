@@ -333,7 +333,7 @@ func (o *runOptions) followOrPrint(ctx context.Context, env cli.Env, c client.Wi
 // confirm states the consequences of a command and asks for the name of the cluster, unless --confirm has given it.
 func confirm(env cli.Env, op Operation, namespace string, s consent.Statement, given string) error {
 	if given == "" {
-		env.Say("%s", strings.Join(s.Lines(), "\n"))
+		env.Prose(s.Lines()...)
 	}
 	return ConfirmName(env, op.use+" "+cmp.Or(op.does, "deletes"), namespace, s.Cluster, given)
 }

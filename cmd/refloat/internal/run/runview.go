@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/progress"
@@ -74,16 +75,21 @@ func (v *runView) result(run *v1beta1.RecoveryRun) {
 		v.line(fmt.Sprintf("  %s %s", recovery.OwnerRef(owner), owner.Outcome))
 	}
 	if d := run.Status.Data; d != nil {
-		v.line("  data: " + string(report.Printable([]byte(d.Summary))))
+		v.remark("data", d.Summary)
 	}
-	if missing := recovery.NotAsBefore(run); missing != "" {
-		v.line("  warning: " + string(report.Printable([]byte(missing))))
-	}
-	tookOver := run.Status.Failover != nil && recovery.RecoveredAt(run) != nil
-	if tookOver && len(recovery.SwitchCalls(run)) == 0 {
-		v.line("  note: the plan has no switch hook, so point DNS at the new cluster yourself")
-	}
+	v.remark("warning", recovery.NotAsBefore(run))
+	v.remark("note", report.TrafficNote(run))
 	for _, line := range progress.Outcome(run) {
+		v.line(line)
+	}
+}
+
+// remark prints a sentence about the result, unless it is empty.
+func (v *runView) remark(label, sentence string) {
+	if sentence == "" {
+		return
+	}
+	for line := range strings.SplitSeq(text.Wrap("  "+label+": ", string(report.Printable([]byte(sentence))), 4), "\n") {
 		v.line(line)
 	}
 }
@@ -114,9 +120,9 @@ func (v *runView) seen() bool { return v.last != "" }
 
 // trouble prints once that the management cluster does not answer.
 func (v *runView) trouble(err error) {
-	if text := err.Error(); text != v.lastErr {
-		v.lastErr = text
-		v.line("… " + text + "; trying again. The run continues")
+	if err.Error() != v.lastErr {
+		v.lastErr = err.Error()
+		v.line("… " + v.lastErr + "; trying again. The run continues")
 	}
 }
 

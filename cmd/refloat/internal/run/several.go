@@ -163,7 +163,7 @@ func confirmAll(env cli.Env, op Operation, statements []consent.Statement, given
 	for _, statement := range statements {
 		clusters = append(clusters, statement.Cluster)
 		if given == "" {
-			env.Say("%s\n", strings.Join(statement.Lines(), "\n"))
+			env.Say("%s", text.Fill(statement.Lines()...))
 		}
 	}
 	slices.Sort(clusters)

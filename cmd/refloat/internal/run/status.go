@@ -92,9 +92,7 @@ func showStatus(ctx context.Context, env cli.Env, c client.Reader, o statusOptio
 		}{all, status.SavingsOf(view.clusters...)})
 	}
 	fmt.Fprint(env.Out, view.outages(status.InOutage(all.Clusters))) // before the warnings, which go to another stream
-	for _, warning := range all.Warnings {
-		env.Say("%s", wrap("warning: "+warning))
-	}
+	env.Warn(all.Warnings)
 	if len(all.Clusters) == 0 {
 		sayNone(env, "plans", o.namespace)
 		return nil

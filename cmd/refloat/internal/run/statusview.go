@@ -1,7 +1,6 @@
 package run
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"regexp"
@@ -10,7 +9,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
@@ -22,7 +20,6 @@ const (
 	// maxOutages limits the outages above the table, and maxSharing the plans that a note names. -v shows all.
 	maxOutages = 3
 	maxSharing = 3
-	indent     = "  "
 )
 
 // statusView is the text of refloat status: the outages, a table, the notes and the savings.
@@ -56,7 +53,7 @@ func (v statusView) outages(down []*status.Cluster) string {
 		}
 		o := c.Outage
 		fmt.Fprintf(&out, "%s: %s is down since %s (%s)\n", states.Outage, v.name(c), localTime(o.Since, v.now), status.Ago(o.Since, v.now))
-		fmt.Fprintf(&out, "%s%s:\n%[1]s%[3]s\n\n", indent, o.Advice, o.Command)
+		fmt.Fprintf(&out, "  %s:\n  %s\n\n", o.WithRole(), o.Command)
 	}
 	return out.String()
 }
@@ -77,27 +74,31 @@ func (v statusView) table() string {
 		}
 		rows = append(rows, []string{v.name(c), string(c.State), until, recoverable, took})
 	}
-	var out bytes.Buffer
-	_ = cli.WriteTable(&out, rows) // a buffer does not fail
-	return out.String()
+	return text.Table(3, rows)
 }
 
-// notes returns each note once, after the plans that have it. Notes are wrapped and never cut, because they end with the fix.
 func (v statusView) notes() string {
-	var order []string
-	plans := map[string][]string{}
+	var all []note
 	for _, c := range v.clusters {
-		for _, note := range v.notesOf(c) {
-			if plans[note] == nil {
-				order = append(order, note)
-			}
-			plans[note] = append(plans[note], v.name(c))
+		for _, sentence := range v.notesOf(c) {
+			all = append(all, note{v.name(c), localTimes(sentence, v.now)})
 		}
 	}
+	return notesText(all, v.limit(maxSharing))
+}
+
+// note is a sentence below a table, about the row with a name.
+type note struct{ name, sentence string }
+
+// notesText returns each sentence once, after the first names that have it. It cuts none, because they end with the fix.
+func notesText(all []note, maxNames int) string {
 	var out strings.Builder
-	for _, note := range order {
-		names := text.List(plans[note], v.limit(maxSharing), ", ")
-		out.WriteString(wrap(names+": "+localTimes(note, v.now)) + "\n")
+	for _, same := range text.Group(all, func(n note) string { return n.sentence }) {
+		var names []string
+		for _, n := range same {
+			names = append(names, n.name)
+		}
+		out.WriteString(text.Wrap("", text.List(names, maxNames, ", ")+": "+same[0].sentence, 2) + "\n")
 	}
 	return out.String()
 }
@@ -135,11 +136,8 @@ func (v statusView) savings() string {
 	if total == nil {
 		return ""
 	}
-	return wrap(fmt.Sprintf("Saved since %s: %s", total.Since.In(v.now.Location()).Format(time.DateOnly), total)) + "\n"
+	return text.Fill(fmt.Sprintf("Saved since %s: %s", total.Since.In(v.now.Location()).Format(time.DateOnly), total))
 }
-
-// wrap fits a paragraph into the terminal, with a hanging indent.
-func wrap(paragraph string) string { return text.Wrap("", paragraph, len(indent)) }
 
 // localTime returns a time in the zone of now, which it names: "today 20:00 CET".
 func localTime(t, now time.Time) string {

@@ -83,7 +83,7 @@ func TestStatusOfATroubledFleet(t *testing.T) {
 		return out.String()
 	}
 	const want = `Outage: shop is down since today 12:55 CET (5m ago)
-  Switch to the standby:
+  Switch to the standby (needs the role refloat-operator):
   refloat failover shop -n fleet
 
 PLAN      STATE    UNTIL   RECOVERABLE   RECOVERY
@@ -118,7 +118,7 @@ func TestGetShowsLocalTimes(t *testing.T) {
 		ColumnDefinitions: []metav1.TableColumnDefinition{{Name: "Next teardown"}, {Name: "Status"}},
 		Rows:              []metav1.TableRow{{Cells: []any{"2026-12-01T14:50:00Z", "held until 2026-12-02T07:00:00Z"}}},
 	}
-	if diff := cmp.Diff([]string{"today 15:50 CET", "held until tomorrow 08:00 CET"}, rowsOf(table, false, now)[1]); diff != "" {
+	if diff := cmp.Diff("NEXT TEARDOWN     STATUS\ntoday 15:50 CET   held until tomorrow 08:00 CET\n", tableText(table, false, now)); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -128,5 +128,27 @@ func TestLocalTimesKeepCommandsValid(t *testing.T) {
 	const command = "refloat rebuild dev --compromised --before 2026-03-01T18:00:00Z"
 	if got := localTimes("since 2026-03-01T18:00:00Z: "+command, now); got != "since today 19:00 CET: "+command {
 		t.Error(got)
+	}
+}
+
+func TestGetMovesSentencesBelowAWideTable(t *testing.T) {
+	table := metav1.Table{ColumnDefinitions: []metav1.TableColumnDefinition{{Name: "Name"}, {Name: "Run"}, {Name: "Status"}, {Name: "Age"}}}
+	for _, cells := range [][]any{
+		{"eu", "eu-outage-20270108t165402-378c51ba", "the policy is valid and its runs wait", "1d"},
+		{"us", nil, "the policy is valid and its runs wait", "2d"},
+	} {
+		row := metav1.TableRow{Cells: cells}
+		row.Object.Raw = []byte(`{"metadata": {"namespace": "fleet", "name": "` + cells[0].(string) + `"}}`)
+		table.Rows = append(table.Rows, row)
+	}
+	const want = `NAMESPACE   NAME   AGE
+fleet       eu     1d
+fleet       us     2d
+
+fleet/eu: run: eu-outage-20270108t165402-378c51ba
+fleet/eu, fleet/us: status: the policy is valid and its runs wait
+`
+	if diff := cmp.Diff(want, tableText(table, true, time.Time{})); diff != "" {
+		t.Error(diff)
 	}
 }

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -10,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/report/why"
@@ -19,24 +21,16 @@ import (
 func NewWhyCommand(env cli.Env) *cobra.Command {
 	var output cli.Format
 	cmd := &cobra.Command{
-		Use:   "why RUN|PLAN",
+		Use:   "why RUN|PLAN|POLICY",
 		Short: "Explain why a run is waiting or failed",
 		Long: `Explain why a run is waiting or failed, since when, what happens next, and what you can do.
-For a plan, it explains the current run, or else the last one.`,
+For a plan, it explains the current run, or else the last one. For a failover policy, it explains
+what its signals say, and whether it starts a run. If a plan has the same name, write policy/NAME.`,
 		Args: cli.OneArg(whichRunOrPlan),
 		RunE: env.OnNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
-			run, err := findRun(ctx, env, c, key, false)
+			answer, err := explain(ctx, env, c, key)
 			if err != nil {
 				return err
-			}
-			home, err := env.Home()
-			if err != nil {
-				return err
-			}
-			answer := why.Explain(run, time.Now(), home)
-			// A user who cannot read the plan gets the answer without its recovery points.
-			if plan, err := cli.FindPlan(ctx, c, run.Namespace, run.Spec.PlanRef.Name); err == nil {
-				answer.OfferPoint(run, plan, home)
 			}
 			if output.Structured() {
 				return output.Write(env.Out, answer)
@@ -48,31 +42,52 @@ For a plan, it explains the current run, or else the last one.`,
 	return cmd
 }
 
+// explain returns the answer for the name of a run or a plan, or else for that of a failover policy.
+func explain(ctx context.Context, env cli.Env, c client.Client, key client.ObjectKey) (why.Answer, error) {
+	policy := &v1beta1.FailoverPolicy{}
+	if name, ok := strings.CutPrefix(key.Name, "policy/"); ok {
+		err := c.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: name}, policy)
+		return why.OfPolicy(policy), cli.Explain(err, "read the policy")
+	}
+	run, err := findRun(ctx, env, c, key, false)
+	if cli.ExitCode(err) == cli.ExitUsage && c.Get(ctx, key, policy) == nil {
+		return why.OfPolicy(policy), nil
+	}
+	if err != nil {
+		return why.Answer{}, err
+	}
+	home, err := env.Home()
+	answer := why.Explain(run, time.Now(), home)
+	// A user who cannot read the plan gets the answer without its recovery points.
+	if plan, err := cli.FindPlan(ctx, c, run.Namespace, run.Spec.PlanRef.Name); err == nil {
+		answer.OfferPoint(run, plan, home)
+	}
+	return answer, err
+}
+
 func writeAnswer(w io.Writer, a why.Answer, zone *time.Location) error {
-	place := ""
+	out := fmt.Sprintf("%s of plan %s: %s", cmp.Or(string(a.Operation), "Cluster"), a.Plan, a.State)
 	if a.Phase != "" {
-		place = " in " + string(a.Phase)
+		out += " in " + string(a.Phase)
 	}
-	out := fmt.Sprintf("%s of plan %s: %s%s\n\n", a.Operation, a.Plan, a.State, place)
-	out += "Why    " + localTimes(a.Cause, time.Now().In(zone)) + "\n"
-	if a.Reason != "" {
-		out += "Reason " + a.Reason + "\n"
+	out += "\n\n"
+	row := func(label string, texts ...string) {
+		for line := range strings.Lines(strings.Join(texts, "\n")) {
+			out += text.Wrap(fmt.Sprintf("%-7s", label), localTimes(line, time.Now().In(zone)), 9) + "\n"
+			label = ""
+		}
 	}
+	row("Why", a.Cause)
+	row("Reason", a.Reason)
 	if a.Since != nil {
-		out += fmt.Sprintf("Since  %s (%s)\n", text.Time(a.Since.In(zone)), cli.Age(*a.Since))
+		row("Since", fmt.Sprintf("%s (%s)", text.Time(a.Since.In(zone)), cli.Age(*a.Since)))
 	}
 	if a.Next != why.Finished {
-		out += "Next   " + a.Next + "\n"
+		row("Next", a.Next)
 	}
-	for i, do := range a.Do {
-		label := "       "
-		if i == 0 {
-			label = "Do     "
-		}
-		out += label + do + "\n"
-	}
+	row("Do", a.Do...)
 	if len(a.Consequences) > 0 {
-		out += "\nIf the run is approved:\n  " + strings.Join(a.Consequences, "\n  ") + "\n"
+		out += "\nIf the run is approved:\n" + text.Fill("  "+strings.Join(a.Consequences, "\n  "))
 	}
 	_, err := io.WriteString(w, out)
 	return err

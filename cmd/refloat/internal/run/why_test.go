@@ -5,6 +5,15 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/e2e/support/fakeapi"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
@@ -13,5 +22,58 @@ func TestWhyUsesTheZoneOfTheTerminal(t *testing.T) {
 	answer := why.Answer{Since: new(time.Date(2026, 1, 2, 3, 5, 5, 0, time.UTC))}
 	if err := writeAnswer(&out, answer, time.FixedZone("CET", 3600)); err != nil || !strings.Contains(out.String(), "Since  Jan 2 04:05 CET (") {
 		t.Errorf("%v:\n%s", err, out.String())
+	}
+}
+
+func wantFits(t *testing.T, out string) {
+	t.Helper()
+	for line := range strings.SplitSeq(out, "\n") {
+		if !text.Fits(line) {
+			t.Errorf("this line is too long: %s", line)
+		}
+	}
+}
+
+func TestWhyAndApprovalsFitTheTerminal(t *testing.T) {
+	const command = "refloat run approve dev-rebuild-x7k2p -n fleet"
+	prose := strings.Repeat("word ", 30)
+	var out strings.Builder
+	answer := why.Answer{Cause: prose, Next: prose, Do: []string{prose + "so: " + command}, Consequences: []string{prose}}
+	if err := writeAnswer(&out, answer, time.UTC); err != nil || !strings.Contains(out.String(), command) {
+		t.Errorf("%v:\n%s", err, &out)
+	}
+	statement := consent.Statement{Cluster: strings.Repeat("c", 50)}
+	if err := confirm(cli.Env{Err: &out}, Teardown, "fleet", statement, ""); err == nil || !strings.Contains(out.String(), statement.Cluster) {
+		t.Errorf("%v:\n%s", err, &out)
+	}
+	wantFits(t, out.String())
+}
+
+func TestWhyTakesAPolicy(t *testing.T) {
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: inFleet("watch")}
+	policy.Spec.PlanRef.Name, policy.Spec.StandbyRef = "prod", &v1beta1.PlanReference{Name: "spare"}
+	policy.Status.Outages = []v1beta1.Outage{{Since: at(0)}}
+	policy.Status.Conditions = []metav1.Condition{
+		{Type: v1beta1.ConditionClusterHealthy, Status: metav1.ConditionFalse, Message: "api-server: no answer"},
+		{Type: v1beta1.ConditionArmed, Status: metav1.ConditionFalse, Reason: v1beta1.ReasonHeld, Message: "a hold blocks runs"},
+	}
+	c := fakeapi.Management(t, interceptor.Funcs{}, policy)
+	for name, found := range map[string]bool{"watch": true, "policy/watch": true, "nope": false, "policy/nope": false} {
+		var out strings.Builder
+		answer, err := explain(t.Context(), cli.Env{Err: &out}, c, client.ObjectKey{Namespace: "fleet", Name: name})
+		if (err == nil) != found {
+			t.Fatalf("%s: %v", name, err)
+		}
+		if err := writeAnswer(&out, answer, time.UTC); err != nil {
+			t.Fatal(err)
+		}
+		for _, want := range []string{
+			"Cluster of plan prod: Outage\n", "Why    api-server: no answer\nReason Held\n", "Next   a hold blocks runs\n",
+			"(needs the role refloat-operator):\n         refloat failover prod -n fleet\n",
+		} {
+			if found && !strings.Contains(out.String(), want) {
+				t.Errorf("%s: want %q in:\n%s", name, want, &out)
+			}
+		}
 	}
 }

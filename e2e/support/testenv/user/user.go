@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -139,8 +140,16 @@ func (u *User) Says(code int, want string, args ...string) Result {
 func (u *User) expect(code int, want string, args []string) Result {
 	u.t.Helper()
 	r := u.Run(args...)
-	if r.Code != code || !strings.Contains(r.Stdout+r.Stderr, want) {
+	if r.Code != code || !Has(r.Stdout+r.Stderr, want) {
 		u.t.Fatalf("refloat %s: exit code %d; want %d and %q\n%s\n%s", strings.Join(args, " "), r.Code, code, want, r.Stdout, r.Stderr)
 	}
 	return r
+}
+
+// wrapped matches the break and the indentation with which a paragraph continues.
+var wrapped = regexp.MustCompile(`\n *`)
+
+// Has reports whether an output contains a text, also if it was wrapped in the middle of that.
+func Has(output, text string) bool {
+	return strings.Contains(output, text) || strings.Contains(wrapped.ReplaceAllString(output, " "), text)
 }
