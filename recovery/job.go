@@ -88,12 +88,18 @@ type Work struct {
 	State WorkState
 	// Fault is why the work failed.
 	Fault *Fault
-	// Waiting is what the work waits for, or why it will start again. Reason classifies the wait.
-	Waiting, Reason string
-	Since, Until    time.Time
-	RetryAt         time.Time
+	// Activity, with WorkBackoff, has only Waiting, which is why the work will start again.
+	Activity
+	RetryAt time.Time
 	// LastError, with WorkRunning, is why the attempt before this one failed.
 	LastError string
-	// Progress, with WorkRunning, counts objects. It is zero for a job that has none.
+}
+
+// Activity is what running work reports about itself.
+type Activity struct {
+	// Progress counts objects. It is zero for work that has none.
 	Progress v1beta1.Progress
+	// Waiting is what the work waits for, from Since until Until; empty for nothing in particular. Reason classifies the wait.
+	Waiting, Reason string
+	Since, Until    time.Time
 }

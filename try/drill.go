@@ -95,7 +95,7 @@ func (d *drillRun) work(phase v1beta1.Phase) step {
 func (d *drillRun) phase(ctx context.Context, name v1beta1.Phase, do step) {
 	began := time.Now().UTC()
 	d.name = name
-	d.showProgress(engine.ApplyProgress{})
+	d.showProgress(recovery.Activity{})
 	message, err := do(ctx)
 	if err != nil {
 		message = err.Error()
@@ -177,7 +177,7 @@ func (d *drillRun) verify(ctx context.Context) (string, error) {
 	return v.Verdict(), nil
 }
 
-func (d *drillRun) showProgress(p engine.ApplyProgress) {
+func (d *drillRun) showProgress(p recovery.Activity) {
 	line := fmt.Sprintf("Drill of %s: %s", d.plan.Name, d.name)
 	if p.Waiting != "" {
 		line += ", waiting for " + p.Waiting

@@ -205,7 +205,7 @@ func verifyStandby(ctx context.Context, s *Subject) error {
 	if err != nil {
 		return err
 	}
-	v, err := s.Engine.Verify(ctx, m.Rendered, target, settings, func(engine.ApplyProgress) {})
+	v, err := s.Engine.Verify(ctx, m.Rendered, target, settings, func(recovery.Activity) {})
 	if err != nil {
 		return err
 	}

@@ -404,7 +404,7 @@ func (o *office) Render(ctx context.Context, request engine.RenderRequest) (*eng
 }
 
 func (o *office) Apply(
-	ctx context.Context, rendered *engine.Rendered, target engine.Target, limits engine.ApplyLimits, tell func(engine.ApplyProgress),
+	ctx context.Context, rendered *engine.Rendered, target engine.Target, limits engine.ApplyLimits, tell func(recovery.Activity),
 ) ([]report.Object, error) {
 	commit, drill := o.revisionOf(rendered.Commit), o.run(o.current).Spec.Operation == v1beta1.OperationDrill
 	if commit.FailsIn == v1beta1.PhaseWaves || commit.FailsIn == whenCold || commit.FailsIn == outsideDrills && !drill {

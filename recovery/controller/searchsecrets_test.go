@@ -55,7 +55,7 @@ func (b branches) WriteBootstrapSecrets(ctx context.Context, target engine.Targe
 
 // Apply starts the controller that creates the Secret.
 func (b branches) Apply(
-	ctx context.Context, rendered *engine.Rendered, target engine.Target, limits engine.ApplyLimits, tell func(engine.ApplyProgress),
+	ctx context.Context, rendered *engine.Rendered, target engine.Target, limits engine.ApplyLimits, tell func(recovery.Activity),
 ) ([]report.Object, error) {
 	if b.t.values[target.Config.Host] == "" {
 		b.t.generate(target.Config.Host)

@@ -34,7 +34,7 @@ type VerifyOptions struct {
 	// Points gets a recovery point if an imported cluster matches, and has the one that a cluster was made from. Optional.
 	Points *point.Library
 	// Tell is called with the progress. Optional.
-	Tell func(engine.ApplyProgress)
+	Tell func(recovery.Activity)
 	// Note is called with what users should know about the commit of the comparison. Optional.
 	Note func(string)
 
@@ -52,7 +52,7 @@ func (o *VerifyOptions) stores(v *engine.Verified) bool {
 // cluster matches.
 func VerifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine.Verified, error) {
 	if o.Tell == nil {
-		o.Tell = func(engine.ApplyProgress) {}
+		o.Tell = func(recovery.Activity) {}
 	}
 	if o.Note == nil {
 		o.Note = func(string) {}
@@ -131,7 +131,7 @@ func DiffPlan(
 	target, _ := a.Readable(ctx, live.Config, &live.pinned)
 	target.Guard = func(context.Context) error { return nil }
 	settings := engine.VerifySettings{Expected: live.AddOns, Inventory: live.Inventory, AllChanges: true}
-	v, err := e.Verify(ctx, live.Rendered, target, settings, func(engine.ApplyProgress) {})
+	v, err := e.Verify(ctx, live.Rendered, target, settings, func(recovery.Activity) {})
 	return live.Rendered, v, err
 }
 

@@ -615,7 +615,7 @@ func (s *scripted) WriteBootstrapSecrets(ctx context.Context, target engine.Targ
 	return s.w.write("bootstrap Secrets", nil, func() error { s.secrets = secrets; return nil })
 }
 
-func (s *scripted) Apply(ctx context.Context, rendered *engine.Rendered, target engine.Target, limits engine.ApplyLimits, tell func(engine.ApplyProgress)) ([]report.Object, error) {
+func (s *scripted) Apply(ctx context.Context, rendered *engine.Rendered, target engine.Target, limits engine.ApplyLimits, tell func(recovery.Activity)) ([]report.Object, error) {
 	s.limits = limits
 	if err := target.Guard(ctx); err != nil {
 		return nil, err
@@ -639,19 +639,19 @@ func (s *scripted) Apply(ctx context.Context, rendered *engine.Rendered, target 
 			}
 		}
 		objects = append(objects, result)
-		tell(engine.ApplyProgress{Progress: v1beta1.Progress{Total: int32(len(rendered.State)), Applied: int32(len(objects))}})
+		tell(recovery.Activity{Progress: v1beta1.Progress{Total: int32(len(rendered.State)), Applied: int32(len(objects))}})
 	}
 	return objects, s.applyErr
 }
 
-func (s *scripted) Verify(ctx context.Context, rendered *engine.Rendered, target engine.Target, settings engine.VerifySettings, tell func(engine.ApplyProgress)) (*engine.Verified, error) {
+func (s *scripted) Verify(ctx context.Context, rendered *engine.Rendered, target engine.Target, settings engine.VerifySettings, tell func(recovery.Activity)) (*engine.Verified, error) {
 	if err := errors.Join(s.w.read(), target.Guard(ctx), s.verifyErr); err != nil {
 		return nil, err
 	}
 	s.settings = settings
 	s.verifications++
 	if settings.StableFor > 0 {
-		tell(engine.ApplyProgress{Waiting: "objects to stay healthy"})
+		tell(recovery.Activity{Waiting: "objects to stay healthy"})
 	}
 	return &engine.Verified{Verification: s.verification(rendered, target)}, nil
 }

@@ -24,6 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/manifests/source/inputs"
 	"github.com/refloat-dev/refloat/providers/capi/template"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -38,9 +39,13 @@ type Engine interface {
 	WriteBootstrapSecrets(ctx context.Context, target Target, secrets []BootstrapSecret) error
 	// Apply applies the workloads wave by wave, and waits until Flux or Argo CD agrees. It returns the result of
 	// each object, also together with an error.
-	Apply(ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, onProgress func(ApplyProgress)) ([]report.Object, error)
+	Apply(
+		ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, onProgress func(recovery.Activity),
+	) ([]report.Object, error)
 	// Verify compares the live cluster with the rendered manifests, without a cache.
-	Verify(ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, onProgress func(ApplyProgress)) (*Verified, error)
+	Verify(
+		ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, onProgress func(recovery.Activity),
+	) (*Verified, error)
 	// Loss returns what would be lost if the cluster were recreated from the rendered manifests. It
 	// reads without a cache, changes nothing and does not use the Guard.
 	Loss(ctx context.Context, rendered *Rendered, target Target, settings LossSettings) (*loss.Preview, error)
@@ -182,12 +187,4 @@ type ApplyLimits struct {
 	// Inherited is true when an earlier run has applied manifests to the cluster, possibly
 	// different ones.
 	Inherited bool
-}
-
-// ApplyProgress is the progress while waves are applied.
-type ApplyProgress struct {
-	Progress v1beta1.Progress
-	// Waiting is what is waited for, from Since until Until; empty for nothing in particular.
-	Waiting      string
-	Since, Until time.Time
 }

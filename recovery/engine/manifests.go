@@ -321,7 +321,7 @@ func (e *inputError) Unwrap() []error { return []error{e.Fault, e.cause} }
 
 // Apply implements Engine.
 func (e *engine) Apply(
-	ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, onProgress func(ApplyProgress),
+	ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, onProgress func(recovery.Activity),
 ) ([]report.Object, error) {
 	result, err := e.handover(rendered, target).Apply(ctx, apply.Options{
 		Config:       target.Config,
@@ -349,8 +349,8 @@ func (e *engine) Apply(
 	return objects, err
 }
 
-func progressOf(p apply.Progress) ApplyProgress {
-	return ApplyProgress{
+func progressOf(p apply.Progress) recovery.Activity {
+	return recovery.Activity{
 		Progress: v1beta1.Progress{
 			Total: int32(p.Total), Applied: int32(p.Applied), Healthy: int32(p.Healthy),
 			NotProvable: int32(p.NotProvable), Wave: int32(p.Wave),

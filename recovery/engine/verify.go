@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -37,7 +38,7 @@ type Verified struct {
 
 // Verify implements Engine.
 func (e *engine) Verify(
-	ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, onProgress func(ApplyProgress),
+	ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, onProgress func(recovery.Activity),
 ) (*Verified, error) {
 	if err := target.Guard(ctx); err != nil {
 		return nil, err
@@ -57,7 +58,7 @@ func (e *engine) Verify(
 		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor,
 		Expected: settings.Expected, Inventory: settings.Inventory, Confidential: rendered.Confidential, Unproven: unproven.Objects,
 		Makers: rendered.Makers, MatchTimeout: settings.MatchTimeout,
-		Tell: func(w verify.Wait) { onProgress(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
+		Tell: func(w verify.Wait) { onProgress(recovery.Activity{Waiting: w.For, Since: w.Since, Until: w.Until}) },
 	})
 	if err != nil {
 		return nil, err

@@ -31,6 +31,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/e2e/support/testenv/realnodes"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -176,7 +177,7 @@ func (w *world) render(state string) *engine.Rendered {
 func (w *world) apply(rendered *engine.Rendered) map[string]report.Object {
 	w.t.Helper()
 	started := time.Now()
-	objects, err := w.engine.Apply(w.t.Context(), rendered, w.target, engine.ApplyLimits{Timeout: waitTimeout}, func(engine.ApplyProgress) {})
+	objects, err := w.engine.Apply(w.t.Context(), rendered, w.target, engine.ApplyLimits{Timeout: waitTimeout}, func(recovery.Activity) {})
 	must(w.t, err)
 	w.t.Logf("%d objects in %.0f s", len(objects), time.Since(started).Seconds())
 	byID := map[string]report.Object{}
@@ -189,7 +190,7 @@ func (w *world) apply(rendered *engine.Rendered) map[string]report.Object {
 // verify compares the cluster with a rendering.
 func (w *world) verify(rendered *engine.Rendered, thorough bool) *report.Verification {
 	w.t.Helper()
-	v, err := w.engine.Verify(w.t.Context(), rendered, w.target, engine.VerifySettings{Thorough: thorough}, func(engine.ApplyProgress) {})
+	v, err := w.engine.Verify(w.t.Context(), rendered, w.target, engine.VerifySettings{Thorough: thorough}, func(recovery.Activity) {})
 	must(w.t, err)
 	return v.Verification
 }

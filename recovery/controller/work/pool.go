@@ -17,20 +17,12 @@ import (
 )
 
 // Progress is what running work reports about itself.
-type Progress struct {
-	Progress        v1beta1.Progress
-	Waiting, Reason string
-	Since, Until    time.Time
-}
+type Progress = recovery.Activity
 
 type job struct {
-	state    recovery.WorkState
+	recovery.Work
 	cancel   context.CancelFunc
 	result   any
-	fault    *recovery.Fault
-	advance  Progress
-	lastErr  string
-	retryAt  time.Time
 	failures int
 	// run is the run that the work is for.
 	run      client.ObjectKey
@@ -99,7 +91,7 @@ func (w *Pool) enter(key Key, run client.ObjectKey) (*job, *demand, context.Cont
 		w.jobs[key] = j
 	}
 	j.run = run
-	if w.stopped || j.state == recovery.WorkRunning {
+	if w.stopped || j.State == recovery.WorkRunning {
 		return nil, nil, nil
 	}
 	memory := w.demands[key]
@@ -107,7 +99,7 @@ func (w *Pool) enter(key Key, run client.ObjectKey) (*job, *demand, context.Cont
 		memory.used = true
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	j.state, j.cancel, j.result, j.fault = recovery.WorkRunning, cancel, nil, nil
+	j.State, j.cancel, j.result, j.Fault = recovery.WorkRunning, cancel, nil, nil
 	w.running.Add(1)
 	return j, memory, ctx
 }
@@ -116,8 +108,8 @@ func (w *Pool) tell(key Key, j *job, run client.ObjectKey, a Progress) {
 	w.mu.Lock()
 	now := w.clock.Now()
 	// A new reason to wait can be the last message for a long time, so it always notifies.
-	due := w.jobs[key] == j && (a.Waiting != j.advance.Waiting || now.Sub(j.notified) >= progressEvery)
-	j.advance = a
+	due := w.jobs[key] == j && (a.Waiting != j.Waiting || now.Sub(j.notified) >= progressEvery)
+	j.Activity = a
 	if due {
 		j.notified = now
 	}
@@ -131,18 +123,18 @@ func (w *Pool) end(j *job, result any, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	j.cancel()
-	j.result, j.advance.Waiting, j.advance.Reason, j.lastErr = result, "", "", ""
+	j.result, j.Waiting, j.Reason, j.LastError = result, "", "", ""
 	if err == nil {
-		j.state = recovery.WorkReady
+		j.State = recovery.WorkReady
 		return
 	}
-	if j.fault = recovery.AsFault(err); j.fault != nil {
-		j.state = recovery.WorkFailed
+	if j.Fault = recovery.AsFault(err); j.Fault != nil {
+		j.State = recovery.WorkFailed
 		return
 	}
 	j.failures++
-	j.state, j.lastErr = recovery.WorkBackoff, err.Error()
-	j.retryAt = w.clock.Now().Add(min(firstRetry<<min(j.failures-1, 10), lastRetry))
+	j.State, j.LastError = recovery.WorkBackoff, err.Error()
+	j.RetryAt = w.clock.Now().Add(min(firstRetry<<min(j.failures-1, 10), lastRetry))
 }
 
 // Jobs returns the states of jobs of a run. One that has to be started has the zero value.
@@ -169,35 +161,26 @@ func (w *Pool) state(key Key) recovery.Work {
 		}
 	case j == nil:
 		return recovery.Work{}
-	case j.state == recovery.WorkBackoff && !w.clock.Now().Before(j.retryAt):
+	case j.State == recovery.WorkBackoff && !w.clock.Now().Before(j.RetryAt):
 		return recovery.Work{}
-	case j.state == recovery.WorkBackoff:
-		return recovery.Work{State: j.state, Waiting: j.lastErr, RetryAt: j.retryAt}
+	case j.State == recovery.WorkBackoff:
+		return recovery.Work{State: j.State, Waiting: j.LastError, RetryAt: j.RetryAt}
 	}
-	return recovery.Work{
-		State:     j.state,
-		Fault:     j.fault,
-		Waiting:   j.advance.Waiting,
-		Reason:    j.advance.Reason,
-		Since:     j.advance.Since,
-		Until:     j.advance.Until,
-		LastError: j.lastErr,
-		Progress:  j.advance.Progress,
-	}
+	return j.Work
 }
 
 // Put stores a result as if work had returned it.
 func (w *Pool) Put(key Key, result any) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.jobs[key] = &job{state: recovery.WorkReady, result: result}
+	w.jobs[key] = &job{State: recovery.WorkReady, result: result}
 }
 
 // Forget removes finished work whose result was recorded, so that it can start again.
 func (w *Pool) Forget(key Key) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if j := w.jobs[key]; j != nil && j.state != recovery.WorkRunning {
+	if j := w.jobs[key]; j != nil && j.State != recovery.WorkRunning {
 		delete(w.jobs, key)
 	}
 }
@@ -206,7 +189,7 @@ func (w *Pool) Forget(key Key) {
 func Result[T any](w *Pool, key Key) (T, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if j := w.jobs[key]; j != nil && j.state != recovery.WorkRunning {
+	if j := w.jobs[key]; j != nil && j.State != recovery.WorkRunning {
 		if result, ok := j.result.(T); ok {
 			return result, nil
 		}

@@ -51,12 +51,8 @@ func (r *Rebuilder) apply(ctx context.Context, a action.Attempt) (any, error) {
 	if m.Rendered.Data != nil && !target.Simulated {
 		return r.applyAndRestore(ctx, a.Observation, m, target, limits, a.Tell)
 	}
-	objects, err := r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) { a.Tell(progressOf(p)) })
+	objects, err := r.Engine.Apply(ctx, m.Rendered, target, limits, a.Tell)
 	return applied(objects), err
-}
-
-func progressOf(p engine.ApplyProgress) work.Progress {
-	return work.Progress{Progress: p.Progress, Waiting: p.Waiting, Since: p.Since, Until: p.Until}
 }
 
 func (r *Rebuilder) recordWaves(ctx context.Context, o recovery.Observation) error {
@@ -99,7 +95,7 @@ func (r *Rebuilder) verify(ctx context.Context, a action.Attempt) (any, error) {
 	if err := r.addOnsInstalled(ctx, a.Observation); err != nil {
 		return a.Previous, err
 	}
-	v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, func(p engine.ApplyProgress) { a.Tell(progressOf(p)) })
+	v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, a.Tell)
 	if err != nil {
 		return nil, err
 	}

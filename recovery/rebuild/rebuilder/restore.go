@@ -90,8 +90,8 @@ func (r *Rebuilder) applyAndRestore(
 		close(released)
 	})
 	limits.Hold = &apply.Hold{Objects: held, Released: released, Reason: "waits for the restore of the data"}
-	objects, err := r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) {
-		report(func() { applying = progressOf(p) })
+	objects, err := r.Engine.Apply(ctx, m.Rendered, target, limits, func(p recovery.Activity) {
+		report(func() { applying = p })
 	})
 	if err != nil {
 		cancel(err)

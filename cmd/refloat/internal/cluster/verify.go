@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/repo"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -158,9 +159,9 @@ func (o *verifyOptions) comparePlan(ctx context.Context, env cli.Env, names []st
 }
 
 // progressPrinter returns a function that prints each reason for waiting once.
-func progressPrinter(w io.Writer) func(engine.ApplyProgress) {
+func progressPrinter(w io.Writer) func(recovery.Activity) {
 	message := ""
-	return func(p engine.ApplyProgress) {
+	return func(p recovery.Activity) {
 		if p.Waiting != message {
 			message = p.Waiting
 			cli.Line(w, "waiting for %s", p.Waiting)
