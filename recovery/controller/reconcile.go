@@ -65,7 +65,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		if err != nil {
 			return ctrl.Result{}, r.unobserved(ctx, o, err)
 		}
-		r.claims.Saw(o.Run.UID, true, o.Now)
+		r.Work.Reset(o.Run.UID, blind)
 		decision := decide.Next(o)
 		switch decision.Action {
 		case recovery.Rest:
@@ -121,6 +121,9 @@ func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, d
 	return r.instead(ctx, o, retry, fmt.Errorf("%s: %w", step, err))
 }
 
+// blind is the time for which something that a run needs could not be read.
+const blind work.Timer = "blind"
+
 // unobserved handles a run of which something cannot be read. Requests to end it and its deadlines
 // still apply, and its status shows why it waits.
 func (r *Reconciler) unobserved(ctx context.Context, o recovery.Observation, err error) error {
@@ -128,7 +131,7 @@ func (r *Reconciler) unobserved(ctx context.Context, o recovery.Observation, err
 	if ctx.Err() != nil || s.StartedAt == nil || s.FinishedAt != nil || recovery.Current(o.Run) == nil {
 		return err
 	}
-	o.UnobservedFor = r.claims.Saw(o.Run.UID, false, o.Now)
+	o.UnobservedFor = r.Work.Elapsed(o.Run.UID, blind)
 	if o.Cluster.Name == "" {
 		o.Cluster.Silent = err.Error()
 	}
@@ -209,7 +212,6 @@ func sooner(a, b time.Duration) time.Duration {
 // forget removes the in-memory state of a run that this process no longer works on.
 func (r *Reconciler) forget(run *v1beta1.RecoveryRun) {
 	r.Work.Drop(run.UID)
-	r.observer.Forget(run.UID)
 	if run.Finished() || run.DeletionTimestamp != nil {
 		r.claims.Forget(run.UID)
 	}

@@ -5,9 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
-	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -51,12 +49,8 @@ type Observer struct {
 	Role      shard.Role
 	ShardDown func(name string) bool
 
-	lives lives
 	turns turns
 }
-
-// Forget removes what earlier observations of a run left in memory.
-func (r *Observer) Forget(run types.UID) { r.lives.seen(run, false, time.Time{}) }
 
 // ErrElsewhere means that another process carries out the run.
 var ErrElsewhere = errors.New("the run belongs to another shard")

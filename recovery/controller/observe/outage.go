@@ -3,10 +3,7 @@ package observe
 import (
 	"context"
 	"fmt"
-	"sync"
 	"time"
-
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -14,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
@@ -24,36 +22,9 @@ const (
 	// reviveGap is the maximum time between two answers for the cluster to count as alive
 	// throughout.
 	reviveGap = 20 * time.Second
+	// alive is the time for which an old cluster that could not be fenced has answered.
+	alive work.Timer = "alive"
 )
-
-// lives holds since when old clusters that could not be fenced have answered, by run.
-type lives struct {
-	mu    sync.Mutex
-	known map[types.UID]life
-}
-
-type life struct{ since, last time.Time }
-
-// seen records the result of one check. It returns since when the cluster has been alive without
-// interruption.
-func (l *lives) seen(run types.UID, alive bool, now time.Time) time.Time {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	was := l.known[run]
-	if !alive {
-		delete(l.known, run)
-		return time.Time{}
-	}
-	if now.Sub(was.last) > reviveGap {
-		was.since = now
-	}
-	was.last = now
-	if l.known == nil {
-		l.known = map[types.UID]life{}
-	}
-	l.known[run] = was
-	return was.since
-}
 
 // revived checks whether the old cluster of a failover is alive again, right before the next
 // attempt to stop it. Only then is the result used, and checking a silent cluster takes long.
@@ -67,7 +38,11 @@ func (r *Observer) revived(ctx context.Context, o *recovery.Observation) {
 		defer cancel()
 		o.Revived.Why, whole = r.oldSide(bounded, o.Run)
 	}
-	o.Revived.Since = r.lives.seen(o.Run.UID, whole, o.Now)
+	if !whole {
+		r.Work.Reset(o.Run.UID, alive)
+		return
+	}
+	o.Revived.Since, _ = r.Work.Streak(o.Run.UID, alive, o.Now, o.Now, reviveGap)
 }
 
 // oldSide returns how the old cluster of a failover answers. If its management cluster did not

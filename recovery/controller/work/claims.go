@@ -20,8 +20,6 @@ type Claims struct {
 	unfenced map[types.UID][]string
 	// lost holds the runs that another process took over, as they were last seen.
 	lost map[types.UID]lost
-	// unobservedSince is since when something that a run needs could not be read.
-	unobservedSince map[types.UID]time.Time
 }
 
 type lost struct {
@@ -32,11 +30,10 @@ type lost struct {
 // NewClaims returns the claims of a process that owns no run.
 func NewClaims() *Claims {
 	return &Claims{
-		epoch:           map[types.UID]int64{},
-		wrote:           map[types.UID]time.Time{},
-		unfenced:        map[types.UID][]string{},
-		lost:            map[types.UID]lost{},
-		unobservedSince: map[types.UID]time.Time{},
+		epoch:    map[types.UID]int64{},
+		wrote:    map[types.UID]time.Time{},
+		unfenced: map[types.UID][]string{},
+		lost:     map[types.UID]lost{},
 	}
 }
 
@@ -62,21 +59,6 @@ func (c *Claims) Forget(run types.UID) {
 	delete(c.wrote, run)
 	delete(c.unfenced, run)
 	delete(c.lost, run)
-	delete(c.unobservedSince, run)
-}
-
-// Saw records whether everything that a run needs could be read. blind is how long it could not.
-func (c *Claims) Saw(run types.UID, all bool, now time.Time) (blind time.Duration) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if all {
-		delete(c.unobservedSince, run)
-		return 0
-	}
-	if _, known := c.unobservedSince[run]; !known {
-		c.unobservedSince[run] = now
-	}
-	return now.Sub(c.unobservedSince[run])
 }
 
 // Untended returns how long a run that another process took over from this one has not changed.

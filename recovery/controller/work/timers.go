@@ -44,16 +44,26 @@ func (w *Pool) Silence(run types.UID, silent bool, began time.Time) time.Duratio
 		w.Reset(run, silence)
 		return 0
 	}
+	now := w.clock.Now()
+	if since, continues := w.Streak(run, silence, began, now, silenceGap); continues {
+		return now.Sub(since)
+	}
+	return 0
+}
+
+// Streak records a check that found what a timer is about. It returns when the first of a series of such checks began,
+// and whether that was an earlier one. Reset ends the series, and so does a pause of more than gap.
+func (w *Pool) Streak(run types.UID, timer Timer, began, ended time.Time, gap time.Duration) (since time.Time, continues bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	timers, now := w.timersOf(run), w.clock.Now()
-	known, started := timers[silence]
-	if !started || began.Sub(known.last) > silenceGap {
-		timers[silence] = span{first: began, last: now}
-		return 0
+	timers := w.timersOf(run)
+	known, started := timers[timer]
+	continues = started && began.Sub(known.last) <= gap
+	if !continues {
+		known.first = began
 	}
-	timers[silence] = span{first: known.first, last: now}
-	return now.Sub(known.first)
+	timers[timer] = span{first: known.first, last: ended}
+	return known.first, continues
 }
 
 // timersOf returns the timers of a run. The caller holds the lock.
