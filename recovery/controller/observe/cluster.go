@@ -27,7 +27,7 @@ func (r *Observer) Fenced(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1
 	if err := clusters.Fence(ctx, access.Incarnation(run.Namespace, inc), capi.Stamp{Run: run.UID, Epoch: epoch}); err != nil {
 		return nil, err
 	}
-	r.Claims.SetFenced(run.UID, inc.Name)
+	r.Claims.SetFenced(run.UID)
 	return clusters, nil
 }
 

@@ -1,7 +1,6 @@
 package work
 
 import (
-	"slices"
 	"sync"
 	"time"
 
@@ -16,8 +15,8 @@ type Claims struct {
 	mu    sync.Mutex
 	epoch map[types.UID]int64
 	wrote map[types.UID]time.Time
-	// unfenced names the clusters of runs on which this process could not set that epoch yet.
-	unfenced map[types.UID][]string
+	// unfenced names the cluster that a run deletes, if this process could not set that epoch on it yet.
+	unfenced map[types.UID]string
 	// lost holds the runs that another process took over, as they were last seen.
 	lost map[types.UID]lost
 }
@@ -32,7 +31,7 @@ func NewClaims() *Claims {
 	return &Claims{
 		epoch:    map[types.UID]int64{},
 		wrote:    map[types.UID]time.Time{},
-		unfenced: map[types.UID][]string{},
+		unfenced: map[types.UID]string{},
 		lost:     map[types.UID]lost{},
 	}
 }
@@ -79,23 +78,21 @@ func (c *Claims) Untended(run *v1beta1.RecoveryRun, now time.Time) time.Duration
 func (c *Claims) SetUnfenced(run types.UID, cluster string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !slices.Contains(c.unfenced[run], cluster) {
-		c.unfenced[run] = append(c.unfenced[run], cluster)
-	}
+	c.unfenced[run] = cluster
 }
 
 // Unfenced reports whether the epoch still has to be set on a cluster.
 func (c *Claims) Unfenced(run types.UID, cluster string) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return slices.Contains(c.unfenced[run], cluster)
+	return c.unfenced[run] == cluster
 }
 
-// SetFenced records that the epoch is set on a cluster.
-func (c *Claims) SetFenced(run types.UID, cluster string) {
+// SetFenced records that the epoch is set on that cluster.
+func (c *Claims) SetFenced(run types.UID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.unfenced[run] = slices.DeleteFunc(c.unfenced[run], func(name string) bool { return name == cluster })
+	delete(c.unfenced, run)
 }
 
 // MayWrite returns how long to delay a write of progress. If that is 0, the write counts as done.
