@@ -3,8 +3,6 @@ package check
 import (
 	"context"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -20,8 +18,7 @@ func checkRetry(ctx context.Context, s *Subject) []Finding {
 			"plan %s is marked as compromised, so no run continues with an earlier cluster. Start another one: refloat rebuild %[1]s",
 			run.Spec.PlanRef.Name)
 	}
-	key := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Rebuild.RetryOf}
-	failed, err := access.Optional(ctx, s.Reader, "the failed run", key, &v1beta1.RecoveryRun{})
+	failed, err := access.Optional[v1beta1.RecoveryRun](ctx, s.Reader, "the failed run", run.Namespace, run.Spec.Rebuild.RetryOf)
 	if err != nil {
 		return failure(err)
 	}

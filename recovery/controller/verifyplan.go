@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
@@ -209,7 +208,7 @@ func lastApplied(ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPl
 	current, err := record.Current(ctx, a.Reader, o.Namespace, obs.Name)
 	var run *v1beta1.RecoveryRun
 	if name := current.Incarnation.Run; name != "" && err == nil {
-		run, err = access.Optional(ctx, a.Reader, "run", client.ObjectKey{Namespace: o.Namespace, Name: name}, &v1beta1.RecoveryRun{})
+		run, err = access.Optional[v1beta1.RecoveryRun](ctx, a.Reader, "run", o.Namespace, name)
 	}
 	if err != nil {
 		return nil, err

@@ -59,7 +59,7 @@ func (l *Locks) state(ctx context.Context, run *v1beta1.RecoveryRun, holder *v1b
 
 // FindRun reads a run that a record names; nil if it is gone.
 func FindRun(ctx context.Context, reader client.Reader, namespace string, id v1beta1.RunIdentity) (*v1beta1.RecoveryRun, error) {
-	run, err := access.Optional(ctx, reader, "run", client.ObjectKey{Namespace: namespace, Name: id.Name}, &v1beta1.RecoveryRun{})
+	run, err := access.Optional[v1beta1.RecoveryRun](ctx, reader, "run", namespace, id.Name)
 	if run == nil || run.UID != id.UID {
 		return nil, err
 	}

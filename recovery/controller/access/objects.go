@@ -78,16 +78,21 @@ func (a *Access) Pages(ctx context.Context, namespace string, list client.Object
 }
 
 // Optional reads an object and returns it; nil if it does not exist. kind names it in errors.
-func Optional[T client.Object](ctx context.Context, reader client.Reader, kind string, key client.ObjectKey, into T) (T, error) {
-	var none T
-	err := reader.Get(ctx, key, into)
+func Optional[T any, P objectOf[T]](ctx context.Context, reader client.Reader, kind, namespace, name string) (P, error) {
+	found, key := P(new(T)), client.ObjectKey{Namespace: namespace, Name: name}
+	err := reader.Get(ctx, key, found)
 	if apierrors.IsNotFound(err) {
-		return none, nil
+		return nil, nil
 	}
 	if err != nil {
-		return none, fmt.Errorf("read %s %s: %w", kind, key, err)
+		return nil, fmt.Errorf("read %s %s: %w", kind, key, err)
 	}
-	return into, nil
+	return found, nil
+}
+
+type objectOf[T any] interface {
+	*T
+	client.Object
 }
 
 // Plan returns the plan of the run; nil if it does not exist.
@@ -97,12 +102,12 @@ func (a *Access) Plan(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.R
 
 // PlanNamed returns a plan by its name; nil if it does not exist.
 func (a *Access) PlanNamed(ctx context.Context, namespace, name string) (*v1beta1.RecoveryPlan, error) {
-	return Optional(ctx, a.Reader, "plan", client.ObjectKey{Namespace: namespace, Name: name}, &v1beta1.RecoveryPlan{})
+	return Optional[v1beta1.RecoveryPlan](ctx, a.Reader, "plan", namespace, name)
 }
 
 // RequirePlan reads a plan that a user has named. The error says so if it does not exist.
 func RequirePlan(ctx context.Context, reader client.Reader, namespace, name string) (*v1beta1.RecoveryPlan, error) {
-	plan, err := Optional(ctx, reader, "the plan", client.ObjectKey{Namespace: namespace, Name: name}, &v1beta1.RecoveryPlan{})
+	plan, err := Optional[v1beta1.RecoveryPlan](ctx, reader, "the plan", namespace, name)
 	if err == nil && plan == nil {
 		return nil, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", name, namespace)
 	}
@@ -140,17 +145,11 @@ func (a *Access) RunsThat(
 	return found, err
 }
 
-// Policy returns the policy of a proposal; nil if it does not exist.
-func (a *Access) Policy(ctx context.Context, namespace, name string) (*v1beta1.FailoverPolicy, error) {
-	return Optional(ctx, a.Reader, "FailoverPolicy", client.ObjectKey{Namespace: namespace, Name: name}, &v1beta1.FailoverPolicy{})
-}
-
 // Report returns the ConfigMap with the run's report; nil if there is none.
 func (a *Access) Report(ctx context.Context, run *v1beta1.RecoveryRun) (*corev1.ConfigMap, error) {
-	key := client.ObjectKey{Namespace: run.Namespace, Name: recovery.ReportName(run)}
-	held, err := Optional(ctx, a.Reader, "ConfigMap", key, &corev1.ConfigMap{})
+	held, err := Optional[corev1.ConfigMap](ctx, a.Reader, "ConfigMap", run.Namespace, recovery.ReportName(run))
 	if held != nil && !metav1.IsControlledBy(held, run) {
-		return nil, fmt.Errorf("ConfigMap %s is not the report of this run; delete it", key)
+		return nil, fmt.Errorf("ConfigMap %s/%s is not the report of this run; delete it", held.Namespace, held.Name)
 	}
 	return held, err
 }

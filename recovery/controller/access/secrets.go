@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -25,7 +24,7 @@ import (
 // Secret reads a Secret that the plan of the run names. field is where the plan names it, for the
 // message.
 func (a *Access) Secret(ctx context.Context, scope recovery.Scope, name, field string) (*corev1.Secret, error) {
-	found, err := Optional(ctx, a.Reader, "Secret", client.ObjectKey{Namespace: scope.Namespace, Name: name}, &corev1.Secret{})
+	found, err := Optional[corev1.Secret](ctx, a.Reader, "Secret", scope.Namespace, name)
 	if err == nil && found == nil {
 		return nil, missingSecret(scope, name, field)
 	}
@@ -40,7 +39,7 @@ func missingSecret(scope recovery.Scope, name, field string) error {
 // secretOrSaved returns a Secret; nil if it does not exist. For a bootstrap Secret, the copy in the recovery point of the run
 // counts, too, except after an attack. Then it was probably deleted because the attacker has it.
 func (a *Access) secretOrSaved(ctx context.Context, scope recovery.Scope, name string) (*corev1.Secret, error) {
-	found, err := Optional(ctx, a.Reader, "Secret", client.ObjectKey{Namespace: scope.Namespace, Name: name}, &corev1.Secret{})
+	found, err := Optional[corev1.Secret](ctx, a.Reader, "Secret", scope.Namespace, name)
 	if found != nil || err != nil || a.SavedSecrets == nil {
 		return found, err
 	}

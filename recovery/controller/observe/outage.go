@@ -70,7 +70,7 @@ func (r *Observer) oldSide(ctx context.Context, run *v1beta1.RecoveryRun) (why s
 func (r *Observer) outage(ctx context.Context, o *recovery.Observation, phase v1beta1.Phase) error {
 	intent := recovery.IntentOf(o.Run)
 	if proposal := o.Run.Spec.Proposal; proposal != nil {
-		policy, err := r.Policy(ctx, o.Run.Namespace, proposal.Name)
+		policy, err := access.Optional[v1beta1.FailoverPolicy](ctx, r.Reader, "FailoverPolicy", o.Run.Namespace, proposal.Name)
 		if err != nil {
 			return err
 		}

@@ -39,8 +39,7 @@ func (r *Observer) resultAwaited(ctx context.Context, o recovery.Observation) (b
 		if entry.PlanUID != plan.UID || !schedules.Lacks(&entry, run, o.Now) {
 			continue
 		}
-		key := client.ObjectKey{Namespace: run.Namespace, Name: entry.Name}
-		s, err := access.Optional(ctx, r.Client, "schedule", key, &v1beta1.RecoverySchedule{})
+		s, err := access.Optional[v1beta1.RecoverySchedule](ctx, r.Client, "schedule", run.Namespace, entry.Name)
 		if err != nil {
 			return false, err
 		}

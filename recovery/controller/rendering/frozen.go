@@ -71,14 +71,13 @@ func (r *Renderer) thaw(ctx context.Context, scope recovery.Scope) ([]gitops.Fro
 	if name == "" {
 		return nil, nil
 	}
-	held := &corev1.Secret{}
-	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: scope.Namespace, Name: name}, held)
-	if apierrors.IsNotFound(err) || err == nil && !metav1.IsControlledBy(held, &metav1.ObjectMeta{UID: scope.RunUID}) {
+	held, err := access.Optional[corev1.Secret](ctx, r.Reader, "Secret", scope.Namespace, name)
+	if err != nil {
+		return nil, err
+	}
+	if held == nil || !metav1.IsControlledBy(held, &metav1.ObjectMeta{UID: scope.RunUID}) {
 		return nil, recovery.Faultf(v1beta1.ReasonRenderChanged,
 			"Secret %s/%s with the chart output of the run no longer exists; start another run", scope.Namespace, name)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read Secret %s/%s: %w", scope.Namespace, name, err)
 	}
 	var releases []gitops.FrozenRelease
 	if err := pack.Unpack(held.Data[frozenKey], &releases); err != nil {

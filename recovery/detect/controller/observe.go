@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -18,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/detect/probe"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -114,14 +114,13 @@ func (r *Reconciler) plan(ctx context.Context, o *detect.Observation) (*v1beta1.
 		o.ProblemReason, o.Problem = reason, fmt.Sprintf(format, args...)
 		return nil, nil
 	}
-	plan := &v1beta1.RecoveryPlan{}
-	err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: policy.Spec.PlanRef.Name}, plan)
-	if apierrors.IsNotFound(err) {
+	plan, err := access.Optional[v1beta1.RecoveryPlan](ctx, r.Client, "plan", policy.Namespace, policy.Spec.PlanRef.Name)
+	if err != nil {
+		return nil, err
+	}
+	if plan == nil {
 		return problem(v1beta1.ReasonPlanNotFound, "spec.planRef: RecoveryPlan %s not found in namespace %s",
 			policy.Spec.PlanRef.Name, policy.Namespace)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read plan %s: %w", policy.Spec.PlanRef.Name, err)
 	}
 	policies := &v1beta1.FailoverPolicyList{}
 	if err := r.Client.List(ctx, policies, client.InNamespace(policy.Namespace)); err != nil {
@@ -174,14 +173,13 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detect.Observation) error {
 	if outage == nil || outage.Run == "" {
 		return nil
 	}
-	run := &v1beta1.RecoveryRun{}
-	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: o.Policy.Namespace, Name: outage.Run}, run)
-	if outage.Result != "" || apierrors.IsNotFound(err) {
+	run, err := access.Optional[v1beta1.RecoveryRun](ctx, r.Reader, "run", o.Policy.Namespace, outage.Run)
+	if outage.Result != "" || run == nil && err == nil {
 		o.Run = detect.Recall(outage)
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("read run %s: %w", outage.Run, err)
+		return err
 	}
 	stopped := run.Status.Failure != nil && run.Status.Failure.Reason == v1beta1.ReasonCancelled // also if rejected or deleted
 	o.Run = &detect.Run{
@@ -199,9 +197,9 @@ func (r *Reconciler) failedRun(ctx context.Context, o *detect.Observation) error
 	if outage == nil || outage.Run == "" {
 		return nil
 	}
-	run := &v1beta1.RecoveryRun{}
-	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: o.Policy.Namespace, Name: outage.Run}, run); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("read run %s: %w", outage.Run, err)
+	run, err := access.Optional[v1beta1.RecoveryRun](ctx, r.Client, "run", o.Policy.Namespace, outage.Run)
+	if run == nil {
+		return err
 	}
 	if s := run.Status; requestedFor(o.Policy, outage, run) && s.FallbackCause != "" && s.FinishedAt != nil && s.Target != nil {
 		o.Failed = run

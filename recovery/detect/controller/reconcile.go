@@ -250,7 +250,7 @@ func (r *Reconciler) ours(ctx context.Context, policy *v1beta1.FailoverPolicy, n
 // withdraw cancels a run that has changed nothing yet. If the run starts meanwhile, the update
 // fails with a conflict.
 func (r *Reconciler) withdraw(ctx context.Context, namespace, name, reason string) error {
-	run, err := access.Optional(ctx, r.Reader, "run", client.ObjectKey{Namespace: namespace, Name: name}, &v1beta1.RecoveryRun{})
+	run, err := access.Optional[v1beta1.RecoveryRun](ctx, r.Reader, "run", namespace, name)
 	if run == nil {
 		return err
 	}

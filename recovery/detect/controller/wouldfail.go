@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/detect"
 )
 
@@ -31,12 +32,11 @@ func (r *Reconciler) limits(ctx context.Context, o *detect.Observation, plan *v1
 	if to == nil {
 		return nil
 	}
-	standby := &v1beta1.RecoveryPlan{}
-	switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: to.Name}, standby); {
-	case apierrors.IsNotFound(err):
-		cannot(v1beta1.ReasonPlanNotFound, "spec.standbyRef: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
+	switch standby, err := access.Optional[v1beta1.RecoveryPlan](ctx, r.Client, "plan", policy.Namespace, to.Name); {
 	case err != nil:
-		return fmt.Errorf("read plan %s: %w", to.Name, err)
+		return err
+	case standby == nil:
+		cannot(v1beta1.ReasonPlanNotFound, "spec.standbyRef: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
 	case standby.Spec.Cluster.Name == plan.Spec.Cluster.Name:
 		cannot(v1beta1.ReasonInvalid,
 			"spec.standbyRef: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
