@@ -63,15 +63,17 @@ func (f Facts) RecordInventory(ctx context.Context, inventory *verify.Inventory)
 	if before := (verify.Inventory{}); pack.Unpack(held.BinaryData[keyInventory], &before) == nil && before.ClusterID == inventory.ClusterID {
 		return nil
 	}
-	packed, err := pack.Pack(inventory)
-	if err != nil {
-		return fmt.Errorf("encode the inventory of cluster %s: %w", f.cluster, err)
-	}
-	return f.writeBinary(ctx, held, keyInventory, packed)
+	return f.write(ctx, held, keyInventory, inventory)
 }
 
-// writeBinary sets one key of the ConfigMap's binary data, or removes it for nil.
-func (f Facts) writeBinary(ctx context.Context, held *corev1.ConfigMap, key string, packed []byte) error {
+// write sets one key of the ConfigMap's binary data, or removes it for nil.
+func (f Facts) write(ctx context.Context, held *corev1.ConfigMap, key string, value any) (err error) {
+	var packed []byte
+	if value != nil {
+		if packed, err = pack.Pack(value); err != nil {
+			return fmt.Errorf("encode key %s of ConfigMap %s/%s: %w", key, f.namespace, held.Name, err)
+		}
+	}
 	if bytes.Equal(held.BinaryData[key], packed) {
 		return nil
 	}
@@ -84,17 +86,21 @@ func (f Facts) writeBinary(ctx context.Context, held *corev1.ConfigMap, key stri
 	return f.access.save(ctx, "ConfigMap", held)
 }
 
+// replace is like write, for a value that does not depend on the old one.
+func (f Facts) replace(ctx context.Context, key string, value any) error {
+	held, err := f.read(ctx)
+	if err != nil {
+		return err
+	}
+	return f.write(ctx, held, key, value)
+}
+
 // keyServer is the key of the ConfigMap's binary data with the API server of the incarnation that was deleted last.
 const keyServer = "server.json.gz"
 
 // RecordServer stores the API server of a cluster before its deletion.
 func (f Facts) RecordServer(ctx context.Context, server *capi.APIServer) error {
-	held, err := f.read(ctx)
-	packed, errPack := pack.Pack(server)
-	if err = cmp.Or(err, errPack); err != nil {
-		return err
-	}
-	return f.writeBinary(ctx, held, keyServer, packed)
+	return f.replace(ctx, keyServer, server)
 }
 
 // AnswersAt returns the address at which the API server of a deleted Cluster still answers; empty if it does not, or is unknown.
@@ -118,17 +124,10 @@ func dependentsKey(cluster string) string {
 
 // RecordDependents stores what a Cluster owns before its deletion. Later runs wait for it, too.
 func (f Facts) RecordDependents(ctx context.Context, cluster string, dependents capi.Dependents) error {
-	held, err := f.read(ctx)
-	if err != nil {
-		return err
+	if len(dependents.Kinds) == 0 && dependents.Incomplete == "" {
+		return f.replace(ctx, dependentsKey(cluster), nil)
 	}
-	var packed []byte
-	if len(dependents.Kinds) > 0 || dependents.Incomplete != "" {
-		if packed, err = pack.Pack(dependents); err != nil {
-			return err
-		}
-	}
-	return f.writeBinary(ctx, held, dependentsKey(cluster), packed)
+	return f.replace(ctx, dependentsKey(cluster), dependents)
 }
 
 // Dependents returns what RecordDependents has stored; nothing if that is damaged.
@@ -185,18 +184,10 @@ func (f Facts) ChangeDataMemory(ctx context.Context, first data.Memory, change f
 	}
 	m = cmp.Or(m, &first)
 	change(m)
-	packed, err := pack.Pack(m)
-	if err != nil {
-		return fmt.Errorf("encode the backups of cluster %s: %w", f.cluster, err)
-	}
-	return f.writeBinary(ctx, held, keyData, packed)
+	return f.write(ctx, held, keyData, m)
 }
 
 // ForgetData removes it.
 func (f Facts) ForgetData(ctx context.Context) error {
-	held, err := f.read(ctx)
-	if err != nil {
-		return err
-	}
-	return f.writeBinary(ctx, held, keyData, nil)
+	return f.replace(ctx, keyData, nil)
 }
