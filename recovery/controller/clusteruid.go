@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -15,21 +14,13 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
-// NewClusterUID returns a function that returns the UID of a plan's Cluster; empty if there is none. An unreachable
-// management cluster is an error.
-func NewClusterUID(mgr ctrl.Manager, o Options) (func(context.Context, *v1beta1.RecoveryPlan) (types.UID, error), error) {
-	a, err := accessOf(mgr, o)
-	if err != nil {
-		return nil, err
-	}
-	return clusterUID(a, mgr.GetCache()), nil
-}
-
 // remoteTimeout is how long to wait for another management cluster, because other plans wait, too.
 // If it does not answer, it is not asked again for a minute.
 const remoteTimeout = 5 * time.Second
 
-func clusterUID(a *access.Access, cached client.Reader) func(context.Context, *v1beta1.RecoveryPlan) (types.UID, error) {
+// NewClusterUID returns a function that returns the UID of a plan's Cluster; empty if there is none. An unreachable
+// management cluster is an error.
+func NewClusterUID(a *access.Access, cached client.Reader) func(context.Context, *v1beta1.RecoveryPlan) (types.UID, error) {
 	var mu sync.Mutex
 	type place struct {
 		namespace  string

@@ -77,7 +77,7 @@ func TestClusterUID(t *testing.T) {
 	w.plan(madeElsewhere)
 	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-	uidOf := clusterUID(w.r.Access, w.store.Store)
+	uidOf := NewClusterUID(w.r.Access, w.store.Store)
 	if there, err := uidOf(t.Context(), plan); there != "" || err != nil {
 		t.Errorf("before it was made: %q, %v", there, err)
 	}

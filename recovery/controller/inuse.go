@@ -10,23 +10,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/teardown/inuse"
 )
 
-// InUse returns who uses the cluster of a plan, in one sentence; empty if it is not in use or does
-// not exist.
-type InUse func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error)
-
-// NewInUse returns an InUse that reads clusters with the same access as runs before a teardown.
-func NewInUse(mgr ctrl.Manager, o Options) (InUse, error) {
-	a, err := accessOf(mgr, o)
-	if err != nil {
-		return nil, err
-	}
-	return func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error) {
-		return inUse(ctx, a, plan, policy)
-	}, nil
-}
-
-// accessOf returns the access of runs, for other controllers that read clusters.
-func accessOf(mgr ctrl.Manager, o Options) (*access.Access, error) {
+// NewAccess returns the access of runs, for other controllers that read clusters.
+func NewAccess(mgr ctrl.Manager, o Options) (*access.Access, error) {
 	clusters, err := NewClusters(mgr, o)
 	if err != nil {
 		return nil, err
@@ -36,7 +21,8 @@ func accessOf(mgr ctrl.Manager, o Options) (*access.Access, error) {
 	return a, nil
 }
 
-func inUse(ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error) {
+// InUse returns who uses the cluster of a plan, in one sentence; empty if it is not in use or does not exist.
+func InUse(ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error) {
 	config, _, err := a.Live(ctx, plan)
 	if err != nil || config == nil {
 		return "", err

@@ -28,7 +28,7 @@ func TestInUse(t *testing.T) {
 	plan := &v1beta1.RecoveryPlan{}
 	plan.Namespace, plan.Name, plan.Spec.Cluster.Name = namespace, "plan", "dev"
 	policy := v1beta1.InUsePolicy{Jobs: true}
-	if use, err := inUse(t.Context(), w.r.Access, plan, policy); use != "" || err != nil {
+	if use, err := InUse(t.Context(), w.r.Access, plan, policy); use != "" || err != nil {
 		t.Errorf("without a cluster: %q, %v", use, err)
 	}
 	w.requestRun("first", v1beta1.OperationRebuild)
@@ -38,17 +38,17 @@ func TestInUse(t *testing.T) {
 		limited = append(limited, role)
 		return &rest.Config{Host: server.URL}, nil
 	}
-	use, err := inUse(t.Context(), w.r.Access, plan, policy)
+	use, err := InUse(t.Context(), w.r.Access, plan, policy)
 	if !strings.HasPrefix(use, "Job ci/build has run for") || err != nil || len(limited) != 1 || limited[0] != capi.RoleVerifier {
 		t.Errorf("%q, %v, as %v", use, err, limited)
 	}
 	workload := w.store.Workload(w.uid("dev"))
 	workload.SetIdentity("another")
-	if use, err := inUse(t.Context(), w.r.Access, plan, policy); use != "" || err == nil || !strings.Contains(err.Error(), "the cluster behind Secret") {
+	if use, err := InUse(t.Context(), w.r.Access, plan, policy); use != "" || err == nil || !strings.Contains(err.Error(), "the cluster behind Secret") {
 		t.Errorf("another cluster: %q, %v", use, err)
 	}
 	workload.Stop()
-	if use, err := inUse(t.Context(), w.r.Access, plan, policy); use != "" || err == nil {
+	if use, err := InUse(t.Context(), w.r.Access, plan, policy); use != "" || err == nil {
 		t.Errorf("a dead cluster: %q, %v", use, err)
 	}
 	if len(limited) != 1 {
