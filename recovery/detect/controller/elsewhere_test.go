@@ -48,7 +48,7 @@ func TestRegionLost(t *testing.T) {
 				w.managed = &v1beta1.LocalSecretReference{}
 				w.managed.Name = "far"
 				region := &far{world: w}
-				w.options.Elsewhere = func(*v1beta1.RecoveryPlan) probe.Clusters { return region }
+				w.options.Clusters = func(*v1beta1.RecoveryPlan) probe.Clusters { return region }
 				p := w.healthyPolicy(nil)
 				if c := p.Status.Cluster; c == nil || c.UID != "uid-prod" {
 					t.Errorf("what is remembered of the cluster: %+v", c)

@@ -46,7 +46,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy
 		return o, plan, nil
 	}
 	o.WouldFail = r.whyRunWouldFail(ctx, policy, plan)
-	clusters := r.Elsewhere.Of(plan, r.Clusters)
+	clusters := r.Clusters(plan)
 	seen, unreadable, err := r.prober.See(ctx, clusters, policy, plan)
 	if err != nil {
 		return o, plan, err

@@ -38,10 +38,8 @@ type Options struct {
 	Clock clock.WithTicker
 	// Access is the connection to the management cluster for writes. The default is the manager's client.
 	Access *rest.Config
-	// Clusters gives access to the clusters that are watched.
-	Clusters probe.Clusters
-	// Elsewhere gives access to clusters on other management clusters; nil for none.
-	Elsewhere probe.Elsewhere
+	// Clusters returns the access to the management cluster that has the cluster of a plan.
+	Clusters func(*v1beta1.RecoveryPlan) probe.Clusters
 	// System is the controller's own namespace. Its holds can apply to all namespaces. Empty for
 	// none.
 	System string

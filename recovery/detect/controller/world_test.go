@@ -23,6 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/detect/controller"
+	"github.com/refloat-dev/refloat/recovery/detect/probe"
 )
 
 func init() { ctrl.SetLogger(logr.Discard()) }
@@ -52,7 +53,7 @@ type world struct {
 // emptyWorld returns a world without a management cluster.
 func emptyWorld(t *testing.T) *world {
 	w := &world{t: t, clusters: map[string]*cluster{}, stop: func() {}}
-	w.options.Clusters = w
+	w.options.Clusters = func(*v1beta1.RecoveryPlan) probe.Clusters { return w }
 	t.Cleanup(func() {
 		w.stop()
 		for _, c := range w.clusters {

@@ -8,7 +8,6 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
@@ -18,17 +17,6 @@ type Clusters interface {
 	Observe(ctx context.Context, namespace, name string) (capi.Observation, error)
 	Connect(ctx context.Context, inc capi.Incarnation) (*rest.Config, error)
 	AssumeRole(ctx context.Context, admin *rest.Config, role capi.Role) (*rest.Config, error)
-}
-
-// Elsewhere returns the access to the clusters of a plan that names another management cluster.
-type Elsewhere func(plan *v1beta1.RecoveryPlan) Clusters
-
-// Of returns here, unless the plan names another management cluster.
-func (e Elsewhere) Of(plan *v1beta1.RecoveryPlan, here Clusters) Clusters {
-	if plan.Spec.Cluster.ManagementClusterSecretRef == nil || e == nil {
-		return here
-	}
-	return e(plan)
 }
 
 // AccessTo returns the prober's access to one cluster. It reads its record to identify the cluster. If

@@ -19,7 +19,7 @@ func (o *controllerOptions) setUpFailover(mgr ctrl.Manager, access roles) error 
 	}
 	finder := &management.Finder{Here: clusters, Reader: mgr.GetAPIReader()}
 	return controller.SetupWithManager(mgr, controller.Options{
-		Access: access.scheduler, Clusters: clusters.Workloads(), Clock: o.Clock, System: o.System,
-		Elsewhere: func(plan *v1beta1.RecoveryPlan) probe.Clusters { return finder.Watch(management.PlaceOf(plan)) },
+		Access: access.scheduler, Clock: o.Clock, System: o.System,
+		Clusters: func(plan *v1beta1.RecoveryPlan) probe.Clusters { return finder.Watch(management.PlaceOf(plan)) },
 	})
 }
