@@ -173,17 +173,6 @@ func (r *requests) loss(ctx context.Context, plan *v1beta1.RecoveryPlan) (planre
 	return planrequest.Answer{Cluster: plan.Spec.Cluster.Name, Commit: p.Rendered.Commit, Warnings: p.Rendered.Warnings, Loss: p.Preview}, nil
 }
 
-// uncached reads from the API server. The planner may not list ConfigMaps for a cache.
-type uncached struct {
-	client.Client
-	reader client.Reader
-}
-
-// Get implements client.Reader.
-func (u uncached) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
-	return u.reader.Get(ctx, key, o, options...)
-}
-
 func (r *requests) verify(ctx context.Context, plan *v1beta1.RecoveryPlan, o planrequest.Options) (a planrequest.Answer, err error) {
 	v, err := VerifyPlan(ctx, r.Access, VerifyOptions{
 		Engine: r.engine, Namespace: plan.Namespace, Plan: plan.Name, Thorough: o.Thorough, Points: r.points, storesNoPoint: true,
@@ -240,7 +229,7 @@ func (r *requests) release(ctx context.Context, plan *v1beta1.RecoveryPlan) (a p
 func PreviewPromotion(
 	ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan, commit string, refused error,
 ) (p planrequest.Answer, err error) {
-	if p.Added, p.Forward, err = promotion.Log(ctx, uncached{a.Client, a.Reader}, plan, commit); err != nil {
+	if p.Added, p.Forward, err = promotion.Log(ctx, a, plan, commit); err != nil {
 		return p, err
 	}
 	plan = promotion.At(plan, commit)

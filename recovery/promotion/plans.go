@@ -75,12 +75,12 @@ func At(plan *v1beta1.RecoveryPlan, commit string) *v1beta1.RecoveryPlan {
 // Log returns the commits that a promotion adds to the plan, and whether they build on its commit.
 // The first promotion has no list.
 func Log(
-	ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, commit string,
+	ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPlan, commit string,
 ) (added []git.LogEntry, forward bool, err error) {
 	if plan.Spec.Source.AwaitsPromotion() {
 		return nil, true, nil
 	}
-	credentials, err := access.ForUser(c, "").Source(ctx, recovery.PlanScope(plan), plan.Spec.Source)
+	credentials, err := a.Source(ctx, recovery.PlanScope(plan), plan.Spec.Source)
 	if err != nil {
 		return nil, false, err
 	}
