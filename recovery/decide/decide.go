@@ -74,15 +74,15 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	case v1beta1.PhaseProvision:
 		return rebuild.Provision(o)
 	case v1beta1.PhaseBootstrap:
-		return rebuild.Bootstrap(o)
+		return rebuild.OnTarget(o, rebuild.Bootstrap(o))
 	case v1beta1.PhaseSecrets:
-		return rebuild.OnTarget(o, func() recovery.Decision { return rebuild.Secrets(o) })
+		return rebuild.OnTarget(o, rebuild.Secrets(o))
 	case v1beta1.PhaseWaves:
-		return rebuild.OnTarget(o, func() recovery.Decision { return rebuild.Waves(o) })
+		return rebuild.OnTarget(o, rebuild.Waves(o))
 	case v1beta1.PhaseVerify:
-		return rebuild.OnTarget(o, func() recovery.Decision { return rebuild.Verification(o) })
+		return rebuild.OnTarget(o, rebuild.Verification(o))
 	case v1beta1.PhaseRegister:
-		return rebuild.OnTarget(o, func() recovery.Decision { return hub.Register(o) })
+		return rebuild.OnTarget(o, hub.Register(o))
 	case v1beta1.PhaseKeep:
 		return drill.Keep(o)
 	case v1beta1.PhaseCleanup:
@@ -102,9 +102,9 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	case v1beta1.PhaseFence:
 		return failover.Fence(o)
 	case v1beta1.PhaseSwitch:
-		return rebuild.OnTarget(o, func() recovery.Decision { return failover.Switch(o) })
+		return rebuild.OnTarget(o, failover.Switch(o))
 	case v1beta1.PhaseCommit:
-		return rebuild.OnTarget(o, func() recovery.Decision { return recovery.Decision{Action: recovery.CommitActive} })
+		return rebuild.OnTarget(o, recovery.Decision{Action: recovery.CommitActive})
 	}
 	return recovery.Failedf(o, v1beta1.ReasonInternalError,
 		"the run's status has phase %q, which this version of Refloat does not know", phase)

@@ -52,7 +52,7 @@ func Rehearse(o recovery.Observation) recovery.Decision {
 	}
 	if recovery.Current(o.Run).Name == v1beta1.PhaseSwitch {
 		if d := requireAll(o, recovery.SwitchCalls(o.Run)...); d != nil {
-			return rebuild.OnTarget(o, func() recovery.Decision { return *d })
+			return rebuild.OnTarget(o, *d)
 		}
 		return advance("the drill hooks of the switch answered")
 	}

@@ -1,4 +1,4 @@
-// Package rebuild decides the phases of a new cluster, from Provision to Verify. Each first checks that the Cluster is
+// Package rebuild decides the phases of a new cluster, from Provision to Verify. OnTarget checks that the Cluster is
 // still the one that the run created. It is pure. Package rebuilder carries the decisions out.
 package rebuild
 
@@ -29,12 +29,10 @@ func Provision(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.Target.UID == "" {
 		return recovery.WithManifests(o, func() recovery.Decision { return recovery.Decision{Action: recovery.Create} })
 	}
-	return OnTarget(o, func() recovery.Decision {
-		if ok, why := o.Cluster.Reachable(); !ok {
-			return awaitCluster(o, why)
-		}
-		return recovery.Decision{Action: recovery.Advance, Message: fmt.Sprintf("Cluster %s has a control plane", o.Cluster.Name)}
-	})
+	if ok, why := o.Cluster.Reachable(); !ok {
+		return OnTarget(o, awaitCluster(o, why))
+	}
+	return OnTarget(o, recovery.Decision{Action: recovery.Advance, Message: fmt.Sprintf("Cluster %s has a control plane", o.Cluster.Name)})
 }
 
 // TroubleEvery is how often a run that waits for a new cluster looks for errors of the provider, whose objects it
@@ -62,8 +60,8 @@ func forSecret(o recovery.Observation) time.Duration {
 	return 0
 }
 
-// OnTarget makes sure that the pinned Cluster still exists and is not being deleted.
-func OnTarget(o recovery.Observation, then func() recovery.Decision) recovery.Decision {
+// OnTarget returns a decision if the pinned Cluster still exists and is not being deleted. Otherwise it fails the run.
+func OnTarget(o recovery.Observation, d recovery.Decision) recovery.Decision {
 	target := o.Run.Status.Target
 	switch {
 	case !o.Cluster.Exists:
@@ -75,7 +73,7 @@ func OnTarget(o recovery.Observation, then func() recovery.Decision) recovery.De
 		return recovery.Failedf(o, v1beta1.ReasonClusterDeleted,
 			"Cluster %s/%s is being deleted by a user or another tool", o.Run.Namespace, target.Name)
 	}
-	return then()
+	return d
 }
 
 // Secrets writes the Secrets that Git cannot contain. Kept ones must fit the manifests.
@@ -89,32 +87,30 @@ func Secrets(o recovery.Observation) recovery.Decision {
 
 // Bootstrap waits until the API server answers and enough nodes are Ready, and then announces the cluster.
 func Bootstrap(o recovery.Observation) recovery.Decision {
-	return OnTarget(o, func() recovery.Decision {
-		target, health := o.Run.Status.Target, o.Cluster.Health
-		want := recovery.MinReadyNodes(o.Run.Status.Pinned.Plan)
-		switch {
-		case health == nil && o.Cluster.HealthErr != nil:
-			if fault := recovery.AsFault(o.Cluster.HealthErr); fault != nil {
-				return recovery.Failed(o, fault)
-			}
-			waiting := fmt.Sprintf("the API server of %s (%v)", target.Name, o.Cluster.HealthErr)
-			return recovery.Decision{Action: recovery.Wait, Waiting: waiting, Again: lookSoon(o)}
-		case health == nil:
-			return recovery.Decision{Action: recovery.Wait, Waiting: fmt.Sprintf("the API server of %s", target.Name), Again: lookSoon(o)}
-		case target.KubeSystemUID == "":
-			return recovery.Decision{Action: recovery.PinSystem}
-		case health.KubeSystemUID != target.KubeSystemUID:
-			return recovery.Failedf(o, v1beta1.ReasonIdentityChanged,
-				"the kubeconfig of Cluster %s/%s connects to a different cluster than before (kube-system UID %s, not %s)",
-				o.Run.Namespace, target.Name, health.KubeSystemUID, target.KubeSystemUID)
-		case health.ReadyNodes < want:
-			return awaitNodes(o, want)
+	target, health := o.Run.Status.Target, o.Cluster.Health
+	want := recovery.MinReadyNodes(o.Run.Status.Pinned.Plan)
+	switch {
+	case health == nil && o.Cluster.HealthErr != nil:
+		if fault := recovery.AsFault(o.Cluster.HealthErr); fault != nil {
+			return recovery.Failed(o, fault)
 		}
-		if d := hub.Announce(o); d != nil {
-			return *d
-		}
-		return recovery.Decision{Action: recovery.Advance, Message: "the API server answers, " + nodesReady(health.ReadyNodes)}
-	})
+		waiting := fmt.Sprintf("the API server of %s (%v)", target.Name, o.Cluster.HealthErr)
+		return recovery.Decision{Action: recovery.Wait, Waiting: waiting, Again: lookSoon(o)}
+	case health == nil:
+		return recovery.Decision{Action: recovery.Wait, Waiting: fmt.Sprintf("the API server of %s", target.Name), Again: lookSoon(o)}
+	case target.KubeSystemUID == "":
+		return recovery.Decision{Action: recovery.PinSystem}
+	case health.KubeSystemUID != target.KubeSystemUID:
+		return recovery.Failedf(o, v1beta1.ReasonIdentityChanged,
+			"the kubeconfig of Cluster %s/%s connects to a different cluster than before (kube-system UID %s, not %s)",
+			o.Run.Namespace, target.Name, health.KubeSystemUID, target.KubeSystemUID)
+	case health.ReadyNodes < want:
+		return awaitNodes(o, want)
+	}
+	if d := hub.Announce(o); d != nil {
+		return *d
+	}
+	return recovery.Decision{Action: recovery.Advance, Message: "the API server answers, " + nodesReady(health.ReadyNodes)}
 }
 
 func nodesReady(n int) string {
