@@ -3,9 +3,6 @@ package recovery
 import (
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -16,14 +13,6 @@ func CompromisedSince(run *v1beta1.RecoveryRun) time.Time {
 		return p.CompromisedSince.Time
 	}
 	return time.Time{}
-}
-
-// OutgoingCompromisedSince is like CompromisedSince, for the plan of OutgoingPlan.
-func OutgoingCompromisedSince(run *v1beta1.RecoveryRun) time.Time {
-	if f := run.Status.Failover; f != nil && !CleaningUp(run) {
-		return ptr.Deref(f.FromCompromisedSince, metav1.Time{}).Time
-	}
-	return CompromisedSince(run)
 }
 
 // AfterAttack reports whether the plan of a run is marked as compromised.

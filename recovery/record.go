@@ -74,12 +74,8 @@ func RecordAdvance(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	name := current.Name
 	leave(run, message, now)
 	switch name {
-	case v1beta1.PhaseBootstrap:
-		SetCondition(run, now, v1beta1.ConditionClusterProvisioned, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
-	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup:
-		SetCondition(run, now, v1beta1.ConditionCleanedUp, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
-	case v1beta1.PhaseWaves:
-		SetCondition(run, now, v1beta1.ConditionStateApplied, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
+	case v1beta1.PhaseBootstrap, v1beta1.PhaseTeardown, v1beta1.PhaseCleanup, v1beta1.PhaseWaves:
+		SetCondition(run, now, conditionOf(name), metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 	case v1beta1.PhaseRegister:
 		status, reason := metav1.ConditionTrue, v1beta1.ReasonSucceeded
 		if !Registered(run) {
@@ -295,7 +291,7 @@ func leave(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	}
 }
 
-// conditionOf returns the condition that is set to False if the phase fails.
+// conditionOf returns the condition that says whether a phase has succeeded.
 func conditionOf(phase v1beta1.Phase) string {
 	switch phase {
 	case v1beta1.PhaseProvision, v1beta1.PhaseBootstrap:

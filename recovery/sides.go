@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
@@ -54,7 +57,7 @@ func SidesOf(run *v1beta1.RecoveryRun) (from, to Side) {
 	}
 	from = Side{
 		Namespace: run.Namespace, Plan: f.FromPlan, UID: f.FromPlanUID, Cluster: p.FromPlan.Cluster.Name, Spec: p.FromPlan,
-		CompromisedSince: OutgoingCompromisedSince(run), ManagementUID: f.FromManagementUID,
+		CompromisedSince: ptr.Deref(f.FromCompromisedSince, metav1.Time{}).Time, ManagementUID: f.FromManagementUID,
 	}
 	return from, to
 }
