@@ -19,16 +19,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
-// finished selects runs that have their result. They may still have to clean up.
-func finished(o client.Object) bool {
-	run, ok := o.(*v1beta1.RecoveryRun)
-	return ok && run.Finished()
-}
-
 // stepsAside selects unfinished runs that others no longer wait for, or not for all of it.
-func stepsAside(o client.Object) bool {
-	run, ok := o.(*v1beta1.RecoveryRun)
-	return ok && (recovery.RecoveredAt(run) != nil || recovery.Keeping(run) || queue.WaitsOutside(run))
+func stepsAside(run *v1beta1.RecoveryRun) bool {
+	return recovery.RecoveredAt(run) != nil || recovery.Keeping(run) || queue.WaitsOutside(run)
 }
 
 // approvedRun maps an approval to the run that it is for.
@@ -44,15 +37,12 @@ func approvedRun(_ context.Context, o client.Object) []reconcile.Request {
 // At its start, a controller checks every unfinished run anyway.
 var gaveWay = predicate.Funcs{
 	CreateFunc: ctrlopts.NotOnCreate,
-	UpdateFunc: func(e event.UpdateEvent) bool {
-		if !queue.HasWork(e.ObjectOld) {
+	UpdateFunc: ctrlopts.Updates(func(was, is *v1beta1.RecoveryRun) bool {
+		if !queue.HasWork(was) {
 			return false
 		}
-		return !queue.HasWork(e.ObjectNew) ||
-			finished(e.ObjectOld) != finished(e.ObjectNew) ||
-			e.ObjectNew.GetDeletionTimestamp() != nil ||
-			stepsAside(e.ObjectOld) != stepsAside(e.ObjectNew)
-	},
+		return !queue.HasWork(is) || was.Finished() != is.Finished() || is.DeletionTimestamp != nil || stepsAside(was) != stepsAside(is)
+	}),
 	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
 }
 

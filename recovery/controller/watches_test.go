@@ -37,3 +37,8 @@ func TestWhatWakesAFinishedRun(t *testing.T) {
 		}
 	}
 }
+
+func finished(o client.Object) bool {
+	run, ok := o.(*v1beta1.RecoveryRun)
+	return ok && run.Finished()
+}
