@@ -18,7 +18,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/hook"
 	"github.com/refloat-dev/refloat/recovery/hub"
-	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // registerEvery is the pause between two attempts of a Registrar. The account for a hub may not
@@ -112,14 +111,8 @@ func (r *Registrar) attempt(ctx context.Context, h v1beta1.Hub) (recovery.Answer
 // guard observes the cluster. It returns a Fault if a run may have detached it, so that its pause
 // stays.
 func (r *Registrar) guard(ctx context.Context) (cluster capi.Observation, err error) {
-	usesThem := func(run *v1beta1.RecoveryRun) bool { return usesHubs(run, r.plan.Name) }
-	busy, err := r.access.RunsThat(ctx, r.plan.Namespace, usesThem, queue.Unfinished())
-	if err != nil {
+	if err := idle(ctx, r.access, r.plan); err != nil {
 		return cluster, err
-	}
-	if len(busy) > 0 {
-		return cluster, recovery.Faultf(v1beta1.ReasonRunInProgress,
-			"run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
 	_, cluster, err = r.access.ObservePlan(ctx, r.plan)
 	if err == nil && (!cluster.Exists || cluster.UID != r.cluster.UID || !cluster.DeletingSince.IsZero()) {

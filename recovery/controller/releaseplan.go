@@ -76,7 +76,7 @@ func (r releaser) resumeIfSafe(ctx context.Context, plan *v1beta1.RecoveryPlan, 
 	if fault := recovery.NamesEvidence(plan); fault != nil {
 		return false, fault
 	}
-	if err := r.idle(ctx, plan); err != nil {
+	if err := idle(ctx, r.Access, plan); err != nil {
 		return false, err
 	}
 	if err := newestPointIsClean(plan); err != nil {
@@ -92,12 +92,13 @@ func (r releaser) resumeIfSafe(ctx context.Context, plan *v1beta1.RecoveryPlan, 
 	return true, r.resume(ctx, plan, config, resumed)
 }
 
-// idle returns an error while a run works on the cluster of a plan.
-func (r releaser) idle(ctx context.Context, plan *v1beta1.RecoveryPlan) error {
+// idle returns a Fault while a run works on the cluster of a plan.
+func idle(ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPlan) error {
 	works := func(run *v1beta1.RecoveryRun) bool { return usesHubs(run, plan.Name) }
-	busy, err := r.RunsThat(ctx, plan.Namespace, works, queue.Unfinished())
+	busy, err := a.RunsThat(ctx, plan.Namespace, works, queue.Unfinished())
 	if len(busy) > 0 {
-		return fmt.Errorf("run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
+		return recovery.Faultf(v1beta1.ReasonRunInProgress,
+			"run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
 	return err
 }
@@ -134,7 +135,7 @@ func (r releaser) deletesNothing(ctx context.Context, plan *v1beta1.RecoveryPlan
 
 // resume resumes the objects in a cluster. The checks before it take time, so it looks for runs again.
 func (r releaser) resume(ctx context.Context, plan *v1beta1.RecoveryPlan, admin *rest.Config, resumed func(manifests.ID)) (err error) {
-	target := engine.Target{Config: admin, Guard: func(ctx context.Context) error { return r.idle(ctx, plan) }}
+	target := engine.Target{Config: admin, Guard: func(ctx context.Context) error { return idle(ctx, r.Access, plan) }}
 	if r.AssumeRole != nil {
 		if target.Config, err = r.AssumeRole(ctx, admin, capi.RoleApplier); err != nil {
 			return fmt.Errorf("connect to cluster %s: %w", plan.Spec.Cluster.Name, err)

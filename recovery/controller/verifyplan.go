@@ -162,12 +162,7 @@ func OpenPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1be
 	if err != nil {
 		return nil, err
 	}
-	addOns, err := m.AddOns(ctx, clusters, obs.Name)
-	if err != nil {
-		return nil, err
-	}
-	addOns = append(addOns, teardown.ExpectedOfPlan(plan.Spec)...)
-	inventory, err := a.FactsOf(plan.Namespace, obs.Name).Inventory(ctx)
+	settings, err := m.VerifySettings(ctx, a, recovery.PlanScope(plan), obs.Name, false)
 	if err != nil {
 		return nil, err
 	}
@@ -176,7 +171,9 @@ func OpenPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1be
 		health, err := clusters.Workloads().Identify(ctx, config)
 		return health.Simulated, err
 	}
-	return &LivePlan{pinned: pinned, Config: config, Rendered: m.Rendered, AddOns: addOns, Inventory: inventory, Simulated: simulated}, nil
+	return &LivePlan{
+		pinned: pinned, Config: config, Rendered: m.Rendered, AddOns: settings.Expected, Inventory: settings.Inventory, Simulated: simulated,
+	}, nil
 }
 
 // RenderPlan renders the newest commit of a plan. Its cluster does not have to run.
