@@ -8,8 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -25,16 +23,14 @@ const loginLimit = 5 * time.Second
 func loginsWork(ctx context.Context, s *Subject) (found []Finding) {
 	rendered := s.Manifests.Rendered
 	answers := make([]error, len(rendered.Logins))
-	var group errgroup.Group
+	var tries []func() error
 	for i, l := range rendered.Logins {
-		group.Go(func() error {
-			return work.Safely(ctx, func() error {
-				answers[i] = tryLogin(ctx, s, l)
-				return nil
-			})
+		tries = append(tries, func() error {
+			answers[i] = tryLogin(ctx, s, l)
+			return nil
 		})
 	}
-	if err := group.Wait(); err != nil {
+	if err := work.Parallel(ctx, tries...); err != nil {
 		return failure(err)
 	}
 	// Another host may admit only the cluster, so its refusal says nothing certain about the credentials.
