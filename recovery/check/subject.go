@@ -102,7 +102,7 @@ type Subject struct {
 // Result is what a preflight has learned, and the run records.
 type Result struct {
 	Manifests *rendering.Result
-	// Located is the run with the identities of its management clusters.
+	// Located is the run with what the checks have pinned, such as the identities of its management clusters.
 	Located *v1beta1.RecoveryRun
 	// Previous is the cluster that the run deletes or replaces; nil if there is none.
 	Previous *v1beta1.Incarnation

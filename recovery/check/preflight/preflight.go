@@ -80,14 +80,15 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		return err
 	}
 	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+		// The checks have added to their copy of the run. Nothing else changes these parts during the preflight.
+		found := f.Located.Status.DeepCopy()
+		run.Status.Pinned, run.Status.Failover = found.Pinned, found.Failover
+
 		p := run.Status.Pinned
 		pinRendering(p, f, run.IsDrill())
 		p.FrozenSecret = frozen
 		p.OldCAFingerprint = f.OldCAFingerprint
-		p.OtherServers, p.Suspension = f.Located.Status.Pinned.OtherServers, f.Located.Status.Pinned.Suspension
-		p.ManagementUID, p.Unpromoted = f.Located.Status.Pinned.ManagementUID, f.Located.Status.Pinned.Unpromoted
-		if found := f.Located.Status.Pinned; found.Point != "" {
-			p.Plan, p.Point = found.Plan, found.Point
+		if p.Point != "" {
 			recovery.RecordPointUsed(run, f.PointUse, now)
 		}
 		run.Status.Previous, run.Status.Compromised = f.Previous, f.Compromised
@@ -97,8 +98,6 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		run.Status.Target, run.Status.Retried = f.Target, f.Retried
 		if run.Status.Failover != nil {
 			run.Status.Failover.Standby = f.Standby
-			run.Status.Failover.FromManagementUID = f.Located.Status.Failover.FromManagementUID
-			run.Status.Failover.FromAlive = f.Located.Status.Failover.FromAlive
 		}
 		if f.Target == nil && !run.IsTeardown() {
 			run.Status.Target = &v1beta1.Incarnation{Name: f.Manifests.Cluster.Name}
