@@ -50,11 +50,8 @@ func nothingExpires(ctx context.Context, s *Subject) []Finding {
 	}
 	s.verdict.Expiries = all
 
-	found := append(expiredCA(s.caDates, s.now), unreadable...)
-	for _, message := range slices.Concat(truncate(expired, maxExpired, "%d other credentials expired, too"), verdict.Near(all, s.now)) {
-		found = append(found, warning(message, "")...)
-	}
-	return found
+	expired = verdict.Truncate(expired, maxExpired, "%d other credentials expired, too")
+	return slices.Concat(expiredCA(s.caDates, s.now), unreadable, findingsOf(Warning, append(expired, verdict.Near(all, s.now)...)))
 }
 
 func expiredMessage(subject string, at, now time.Time) string {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -143,11 +142,10 @@ func addTo(v *verdict.Verdict, findings []Finding) {
 	}
 }
 
-// truncate replaces the messages beyond a limit by one that counts them, unless there is only one of them.
-// moreFormat is that message, with one %d.
-func truncate(messages []string, limit int, moreFormat string) []string {
-	if len(messages) <= limit+1 {
-		return messages
+// findingsOf returns a finding without a remedy for each message.
+func findingsOf(severity Severity, messages []string) (found []Finding) {
+	for _, message := range messages {
+		found = append(found, Finding{Severity: severity, Message: message})
 	}
-	return append(slices.Clip(messages[:limit]), fmt.Sprintf(moreFormat, len(messages)-limit))
+	return found
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -143,10 +144,7 @@ func (r imageRules) judge(all []images.Image) (out []Finding) {
 			blocking = append(blocking, blockerOf(image, use))
 		}
 	}
-	blocking = truncate(blocking, mostImageBlockers, "%d more images cannot be pulled: see refloat render --images")
-	for _, message := range blocking {
-		out = append(out, blocker(message, "")...)
-	}
+	out = findingsOf(Blocker, verdict.Truncate(blocking, mostImageBlockers, "%d more images cannot be pulled: see refloat render --images"))
 	warn := func(names []string, what string) {
 		if names = slices.Compact(names); len(names) > 0 {
 			out = append(out, warning(text.Count(len(names), "image")+" "+what+": "+someOf(names), "")...)

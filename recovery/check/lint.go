@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/loss"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
@@ -98,12 +99,9 @@ func lintFindings(report *lint.Report, rebuilt point.Entry) (found []Finding) {
 			warnings++
 		}
 	}
-	for _, message := range truncate(errs, maxLint, "%d more errors: see refloat lint") {
-		found = append(found, blocker(message, "")...)
-	}
-	for _, message := range truncate(disproved, maxLint, "that run has disproved %d more errors: see refloat lint") {
-		found = append(found, warning(message, "")...)
-	}
+	errs = verdict.Truncate(errs, maxLint, "%d more errors: see refloat lint")
+	disproved = verdict.Truncate(disproved, maxLint, "that run has disproved %d more errors: see refloat lint")
+	found = append(findingsOf(Blocker, errs), findingsOf(Warning, disproved)...)
 	if i := slices.IndexFunc(report.Ignored, func(f lint.Finding) bool { return f.Severity == lint.Error && f.IgnoredByFile }); i >= 0 {
 		found = append(found, warning(".refloat.yaml ignores errors, such as: "+sentence(report.Ignored[i]), "")...)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 
@@ -40,9 +41,7 @@ func objectsAccepted(ctx context.Context, s *Subject) []Finding {
 	for _, r := range result.Refusals {
 		refusals = append(refusals, refused(r, release))
 	}
-	for _, message := range truncate(refusals, maxRefusals, "%d more objects would be refused") {
-		found = append(found, blocker(message, "")...)
-	}
+	found = append(found, findingsOf(Blocker, verdict.Truncate(refusals, maxRefusals, "%d more objects would be refused"))...)
 	for _, gap := range result.Gaps[:min(len(result.Gaps), maxGaps)] {
 		message := gap.String()
 		if why != nil {

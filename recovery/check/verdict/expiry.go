@@ -71,19 +71,14 @@ func nextBlocking(all []v1beta1.Expiry, after time.Time) *v1beta1.Expiry {
 func Near(expiries []Expiry, now time.Time) []string {
 	near := slices.DeleteFunc(sorted(expiries), func(e v1beta1.Expiry) bool { return !e.At.After(now) || e.At.Sub(now) > notice })
 	var out []string
-	for i, e := range near {
+	for _, e := range near {
 		message := fmt.Sprintf("%s expires on %s, %s", e.Subject, Day(e.At.Time), Left(now, e.At.Time))
 		if e.Blocks {
 			message += "; a rebuild fails after that"
 		}
-		if i == maxNear && len(near) > maxNear+1 {
-			message = fmt.Sprintf("%d more dates in the next 30 days", len(near)-maxNear)
-		}
-		if i <= maxNear {
-			out = append(out, message)
-		}
+		out = append(out, message)
 	}
-	return out
+	return Truncate(out, maxNear, "%d more dates in the next 30 days")
 }
 
 // Day formats the day of a time in UTC.
@@ -91,16 +86,10 @@ func Day(t time.Time) string { return t.UTC().Format(time.DateOnly) }
 
 // Left formats the time until a date, such as "in 3 days", or since it.
 func Left(now, at time.Time) string {
-	switch d := at.Sub(now); {
-	case d <= 0:
+	if !at.After(now) {
 		return Ago(now, at)
-	case d < 2*time.Hour:
-		return "in " + text.Count(int(d.Minutes()), "minute")
-	case d < 48*time.Hour:
-		return "in " + text.Count(int(d.Hours()), "hour")
-	default:
-		return "in " + text.Count(int((at.Unix()-now.Unix())/(24*60*60)), "day") // a Duration ends after 292 years
 	}
+	return "in " + between(now, at)
 }
 
 // until describes the expiry after which a rebuild fails.

@@ -168,14 +168,18 @@ func Ago(now, then time.Time) string {
 	if then.IsZero() {
 		return "at an unknown time"
 	}
-	switch d := max(now.Sub(then), 0); {
+	return between(then, now) + " ago"
+}
+
+// between formats the time from one instant to a later one, roughly.
+func between(from, to time.Time) string {
+	switch d := max(to.Sub(from), 0); {
 	case d < 2*time.Hour:
-		return text.Count(int(d.Minutes()), "minute") + " ago"
+		return text.Count(int(d.Minutes()), "minute")
 	case d < 48*time.Hour:
-		return text.Count(int(d.Hours()), "hour") + " ago"
-	default:
-		return text.Count(int(d.Hours()/24), "day") + " ago"
+		return text.Count(int(d.Hours()), "hour")
 	}
+	return text.Count(int((to.Unix()-from.Unix())/(24*60*60)), "day") // a Duration ends after 292 years
 }
 
 // oneLine removes control characters and limits the length.
@@ -187,4 +191,13 @@ func oneLine(s string) string {
 		return c
 	}, s)
 	return text.Shorten(s, maxMessage)
+}
+
+// Truncate replaces the messages beyond a limit by one that counts them, unless there is only one of them.
+// moreFormat is that message, with one %d.
+func Truncate(messages []string, limit int, moreFormat string) []string {
+	if len(messages) <= limit+1 {
+		return messages
+	}
+	return append(slices.Clip(messages[:limit]), fmt.Sprintf(moreFormat, len(messages)-limit))
 }
