@@ -86,9 +86,6 @@ func (b Breaker) Next(fleet Fleet, most intstr.IntOrString, now time.Time) Break
 	return Breaker{Thawed: now, Unsure: b.Unsure}
 }
 
-// Open reports whether no run may start.
-func (b Breaker) Open() bool { return b.Unsure || !b.Since.IsZero() }
-
 const (
 	// lookWhileOpen and lookWhileUnsure are how often an open breaker checks the fleet. Changes of
 	// other clusters do not trigger a reconcile.

@@ -152,10 +152,10 @@ func TestBreaker(t *testing.T) {
 	}
 	for _, s := range steps {
 		b = b.Next(detect.Fleet{Watched: 25, LookDead: s.dead}, third, at(s.second))
-		if b.Open() != s.open {
-			t.Fatalf("second %d, %d dead: open is %v, want %v (%s)", s.second, s.dead, b.Open(), s.open, b.Why)
+		if isOpen(b) != s.open {
+			t.Fatalf("second %d, %d dead: open is %v, want %v (%s)", s.second, s.dead, isOpen(b), s.open, b.Why)
 		}
-		if b.Open() == (b.Why == "") || b.Open() == b.Again(at(s.second)).IsZero() {
+		if isOpen(b) == (b.Why == "") || isOpen(b) == b.Again(at(s.second)).IsZero() {
 			t.Errorf("second %d: it says %q", s.second, b.Why)
 		}
 		if s.second == 600 && !b.Thawed.Equal(at(600)) {
@@ -164,17 +164,20 @@ func TestBreaker(t *testing.T) {
 	}
 
 	small := detect.Fleet{Watched: 2, LookDead: 1, Remade: 1}
-	if b = (detect.Breaker{}).Next(small.For(true), third, at(0)); !b.Open() || !strings.Contains(b.Why, "including 1 recreated in the last hour") {
+	if b = (detect.Breaker{}).Next(small.For(true), third, at(0)); !isOpen(b) || !strings.Contains(b.Why, "including 1 recreated in the last hour") {
 		t.Errorf("a cluster dies after another one was recreated, and the breaker is closed: %+v", b)
 	}
-	if b = (detect.Breaker{}).Next(small.For(false), third, at(0)); b.Open() {
+	if b = (detect.Breaker{}).Next(small.For(false), third, at(0)); isOpen(b) {
 		t.Errorf("the second outage of two clusters opened the breaker: %s", b.Why)
 	}
 	b = detect.Breaker{}.Next(detect.Fleet{Watched: 25, LookDead: 1, Pending: 20}, third, at(0))
-	if !b.Open() || !b.Since.IsZero() || b.Why == "" {
+	if !isOpen(b) || !b.Since.IsZero() || b.Why == "" {
 		t.Errorf("while 20 are pending: %+v", b)
 	}
-	if b = b.Next(detect.Fleet{Watched: 25, LookDead: 1}, third, at(1)); b.Open() || b.Why != "" {
+	if b = b.Next(detect.Fleet{Watched: 25, LookDead: 1}, third, at(1)); isOpen(b) || b.Why != "" {
 		t.Errorf("once they are known: %+v", b)
 	}
 }
+
+// isOpen reports whether no run may start.
+func isOpen(b detect.Breaker) bool { return b.Unsure || !b.Since.IsZero() }

@@ -87,23 +87,15 @@ func (a *APIServer) Run(ctx context.Context) {
 
 // pause waits until the next probe is due or the watch ends.
 func (a *APIServer) pause(ctx context.Context, asked time.Time, wait time.Duration) bool {
-	spent := a.Clock.Since(asked)
-	timer := a.Clock.NewTimer(max(wait-spent, 0))
+	timer := a.Clock.NewTimer(max(wait-a.Clock.Since(asked), 0))
 	defer timer.Stop()
-	least := a.Clock.NewTimer(max(soonest-spent, 0))
-	defer least.Stop()
 	select {
 	case <-ctx.Done():
 		return false
 	case <-timer.C():
 		return true
 	case <-a.broken:
-	}
-	select {
-	case <-ctx.Done():
-		return false
-	case <-least.C():
-		return true
+		return sleep(ctx, a.Clock, soonest-a.Clock.Since(asked))
 	}
 }
 
@@ -246,7 +238,7 @@ func (a *APIServer) watch(ctx context.Context, access kubernetes.Interface) cont
 			case broken <- struct{}{}:
 			default:
 			}
-			if !a.rest(ctx) {
+			if !sleep(ctx, a.Clock, a.Interval) {
 				return
 			}
 		}
@@ -254,8 +246,9 @@ func (a *APIServer) watch(ctx context.Context, access kubernetes.Interface) cont
 	return cancel
 }
 
-func (a *APIServer) rest(ctx context.Context) bool {
-	timer := a.Clock.NewTimer(a.Interval)
+// sleep waits for some time. It returns false if the context ends first.
+func sleep(ctx context.Context, c clock.Clock, d time.Duration) bool {
+	timer := c.NewTimer(max(d, 0))
 	defer timer.Stop()
 	select {
 	case <-ctx.Done():

@@ -35,19 +35,20 @@ func Classify(err error) (detect.Kind, string) {
 
 // Foreign text: the API server has no reason of its own for a webhook that does not answer.
 func answered(code int, message string) (detect.Kind, string) {
+	answer := fmt.Sprintf("it answers %d: %s", code, line(message))
 	switch {
 	case code == http.StatusTooManyRequests:
 		return detect.Alive, "" // it is overloaded, but alive
 	case code == http.StatusGatewayTimeout || code == http.StatusRequestTimeout:
-		return detect.NoAnswer, fmt.Sprintf("it answers %d: %s", code, line(message))
+		return detect.NoAnswer, answer
 	case code == http.StatusInternalServerError && strings.Contains(message, "failed calling webhook"):
 		return detect.Alive, "" // a webhook in the cluster failed; the API server itself works
 	case code == http.StatusInternalServerError && starting(message):
 		return detect.NoAnswer, "it is starting"
 	case code >= http.StatusInternalServerError:
-		return detect.Dead, fmt.Sprintf("it answers %d: %s", code, line(message))
+		return detect.Dead, answer
 	}
-	return detect.Unknown, fmt.Sprintf("it answers %d: %s", code, line(message))
+	return detect.Unknown, answer
 }
 
 var failedCheck = regexp.MustCompile(`\[-\]([\w./-]+)`)

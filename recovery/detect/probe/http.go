@@ -46,12 +46,8 @@ func (h *HTTP) Run(ctx context.Context) {
 			return
 		}
 		h.Report(detect.Reading{At: h.Clock.Now(), Kind: kind, Message: message})
-		timer := h.Clock.NewTimer(max(h.Interval-h.Clock.Since(asked), soonest))
-		select {
-		case <-ctx.Done():
-			timer.Stop()
+		if !sleep(ctx, h.Clock, max(h.Interval-h.Clock.Since(asked), soonest)) {
 			return
-		case <-timer.C():
 		}
 	}
 }
