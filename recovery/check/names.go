@@ -54,6 +54,5 @@ func hosts(objects []manifests.Object) (names []string) {
 		names = append(names, kinds.AnnotatedHosts(o.GetAnnotations())...)
 		names = append(names, kinds.Of(o.GroupKind()).HostNames(o.Object)...)
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return text.Distinct(names)
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -58,8 +59,7 @@ func namespacesOf(keys []string) (all []string) {
 	for _, k := range keys {
 		all = append(all, namespaceOf(k))
 	}
-	slices.Sort(all)
-	return slices.Compact(all)
+	return text.Distinct(all)
 }
 
 // volumesOf returns the claims among objects, and those that manifests of StatefulSets cause. It leaves out

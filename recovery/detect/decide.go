@@ -190,7 +190,7 @@ func decideWithoutOutage(o Observation, v Verdict, d Decision) Decision {
 	if !v.Dead || o.Problem != "" || o.Policy.Spec.Suspend || o.Cluster == "" || o.Planned {
 		return d
 	}
-	if due := deadEnough(o, later(v.Since, o.UpFrom)); o.Now.Before(due) {
+	if due := deadEnough(o, deadline.Later(v.Since, o.UpFrom)); o.Now.Before(due) {
 		d.Again = deadline.Earlier(d.Again, due)
 		return d
 	}
@@ -223,7 +223,7 @@ func decideDuringOutage(o Observation, outage *v1beta1.Outage, v Verdict, d Deci
 		d.Again = deadline.Earlier(d.Again, o.Now.Add(lookDuringRun))
 	}
 	// The time starts again after a barrier or an open breaker.
-	due := deadEnough(o, later(v.Since, later(o.From, o.Breaker.Thawed)))
+	due := deadEnough(o, deadline.Later(v.Since, deadline.Later(o.From, o.Breaker.Thawed)))
 	if v.Dead && o.Now.Before(due) {
 		d.Again = deadline.Earlier(d.Again, due)
 	}

@@ -136,10 +136,3 @@ func (t Track) Sample(name string, how ProbeTiming, now time.Time) Sample {
 	}
 	return s
 }
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
-}

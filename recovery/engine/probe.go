@@ -62,7 +62,7 @@ func (e *engine) lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now tim
 // LogOfRef returns the commits that the reference of a source has now, and base has not; see git.Log.
 func LogOfRef(ctx context.Context, src v1beta1.GitSource, access Access, base string) ([]git.LogEntry, bool, error) {
 	const each = 10 * time.Second
-	answers, err := git.Probe(ctx, fetchOptions(RenderRequest{Source: src, Access: access}, "", time.Now), each)
+	answers, err := git.Probe(ctx, SourceOptions(src, access), each)
 	for _, answer := range answers {
 		if err = answer.Err; err == nil {
 			src.Ref = v1beta1.GitRef{Commit: cmp.Or(answer.Tip, src.Ref.Commit)}

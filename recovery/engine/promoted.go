@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -20,7 +19,7 @@ import (
 
 // Log returns the commits that the commit of a source adds to base; see git.Log.
 func Log(ctx context.Context, src v1beta1.GitSource, access Access, base string) ([]git.LogEntry, bool, error) {
-	return git.Log(ctx, fetchOptions(RenderRequest{Source: src, Access: access}, "", time.Now), base)
+	return git.Log(ctx, SourceOptions(src, access), base)
 }
 
 // IsRepository reports whether a URL is that of the source or of one of its mirrors.

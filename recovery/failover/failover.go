@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -37,8 +38,7 @@ func LockedClusters(o recovery.Observation) []string {
 			}
 		}
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return text.Distinct(names)
 }
 
 // AllLocks combines the locks of several clusters.

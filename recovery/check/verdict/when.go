@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/deadline"
 )
 
 const (
@@ -92,13 +93,13 @@ func Due(plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
 	case every == 0: // only Hurry sets a time
 		return now, plan.Spec.Check.WebhookSecretRef != nil && last != nil && last.NextAt != nil
 	case last == nil || last.CheckedAt == nil:
-		return latest(now, plan.CreationTimestamp.Add(settle)), true
+		return deadline.Later(now, plan.CreationTimestamp.Add(settle)), true
 	case observedGeneration(plan) != plan.Generation, ranSince(plan, last.CheckedAt.Time, now), last.NextAt == nil:
 		return now, true
 	case last.NextAt.Sub(now) > 2*every, last.CheckedAt.Sub(now) > every:
 		return now, true // the clock was set back
 	}
-	return latest(now, last.NextAt.Time), true
+	return deadline.Later(now, last.NextAt.Time), true
 }
 
 // ranSince reports whether a run of the plan ended after the check. Its result may change the
@@ -235,11 +236,4 @@ func Standing(plan *v1beta1.RecoveryPlan, now time.Time) (status metav1.Conditio
 func Disproved(plan *v1beta1.RecoveryPlan) bool {
 	check, proof := plan.Status.Check, plan.Status.LastProof()
 	return check != nil && proof != nil && proof.Point == "" && check.CheckedAt.Before(&proof.FinishedAt)
-}
-
-func latest(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
 }

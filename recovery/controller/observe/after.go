@@ -83,8 +83,7 @@ func awaited(name string, own []*v1beta1.RecoveryPlan, all []v1beta1.RecoveryPla
 			}
 		}
 	}
-	slices.Sort(names)
-	return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
+	return slices.DeleteFunc(text.Distinct(names), func(name string) bool {
 		return slices.ContainsFunc(own, func(p *v1beta1.RecoveryPlan) bool { return p.Name == name })
 	})
 }
