@@ -39,11 +39,6 @@ const (
 	nodePage     = 500
 )
 
-// Observe is Clusters.Observe. It finds the incarnation to connect to.
-func (w *Workloads) Observe(ctx context.Context, namespace, name string) (Observation, error) {
-	return w.clusters.Observe(ctx, namespace, name)
-}
-
 // Connect returns the access to one incarnation from the kubeconfig Secret that Cluster API wrote.
 // The provider controls this Secret. A kubeconfig that runs a program, reads a file, skips the
 // check of the server or uses a proxy is a RefusedError. Nothing is sent to a cluster other than
