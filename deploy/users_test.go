@@ -55,6 +55,7 @@ func TestUsers(t *testing.T) {
 	t.Run("requests", func(t *testing.T) { u.on(t).requests() })
 	t.Run("holds", func(t *testing.T) { u.on(t).holds() })
 	t.Run("developers", func(t *testing.T) { u.on(t).developers() })
+	t.Run("durations", func(t *testing.T) { u.on(t).durations() })
 	t.Run("hubs", func(t *testing.T) { u.on(t).hubs() })
 	t.Run("only suspends", func(t *testing.T) { u.on(t).onlySuspends() })
 	t.Run("overrides", func(t *testing.T) { u.on(t).overrides() })

@@ -56,7 +56,7 @@ func readyIn(d time.Duration) change {
 
 func objective(r *v1beta1.RecoveryRun) {
 	r.Status.Pinned = &v1beta1.PinnedInputs{}
-	r.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: 30 * time.Minute}
+	r.Status.Pinned.Plan.Objective.RecoveryTime = &v1beta1.Duration{Duration: 30 * time.Minute}
 }
 
 func asks(r *v1beta1.RecoveryRun) {
@@ -79,7 +79,7 @@ func tooSlow(r *v1beta1.RecoveryRun) {
 func tooOld(r *v1beta1.RecoveryRun) {
 	tooSlow(r)
 	r.Status.Conditions[0].Reason, r.Status.Pinned = v1beta1.ReasonDataTooOld, &v1beta1.PinnedInputs{}
-	r.Status.Pinned.Plan.Objective.LostWrites = &metav1.Duration{Duration: time.Minute}
+	r.Status.Pinned.Plan.Objective.LostWrites = &v1beta1.Duration{Duration: time.Minute}
 	r.Status.Data = &v1beta1.DataRecord{Restored: true, LostWrites: &metav1.Duration{Duration: time.Hour}}
 }
 

@@ -5,8 +5,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 )
@@ -16,7 +14,7 @@ import (
 func office() *v1beta1.RecoveryScheduleSpec {
 	return &v1beta1.RecoveryScheduleSpec{
 		PlanRef: &v1beta1.PlanReference{Name: "dev"}, TimeZone: "Europe/Rome",
-		Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * 1-5", Notice: &metav1.Duration{}},
+		Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * 1-5", Notice: &v1beta1.Duration{}},
 		Rebuild:  &v1beta1.RebuildTimes{Cron: "0 8 * * 1-5"},
 	}
 }
@@ -48,7 +46,7 @@ func done(t testing.TB, when string, outcome v1beta1.TransitionOutcome) *v1beta1
 	return &v1beta1.Transition{Nominal: strings.Replace(when, " ", "T", 1), At: Micro(at(t, when)), Outcome: outcome, Attempts: 1}
 }
 
-func within(d time.Duration) *metav1.Duration { return &metav1.Duration{Duration: d} }
+func within(d time.Duration) *v1beta1.Duration { return &v1beta1.Duration{Duration: d} }
 
 type decideCase struct {
 	now  string

@@ -131,7 +131,7 @@ func Micro(t time.Time) metav1.MicroTime {
 	return metav1.NewMicroTime(t.UTC().Truncate(time.Microsecond))
 }
 
-func orDefault(d *metav1.Duration, otherwise time.Duration) time.Duration {
+func orDefault(d *v1beta1.Duration, otherwise time.Duration) time.Duration {
 	if d == nil {
 		return otherwise
 	}

@@ -104,14 +104,14 @@ func TestHistory(t *testing.T) {
 	agreed := after(1210)
 	runs := []v1beta1.RecoveryRun{
 		run(v1beta1.OperationRebuild, 1230, v1beta1.PhaseRecord{Name: v1beta1.PhaseApproval, StartedAt: after(10), FinishedAt: &agreed}),
-		run(v1beta1.OperationRebuild, 100, v1beta1.PhaseRecord{Name: v1beta1.PhaseTeardown, StartedAt: after(10), Paused: within(time.Hour)}),
-		run(v1beta1.OperationDrill, 20, v1beta1.PhaseRecord{Name: v1beta1.PhaseCleanup, StartedAt: after(21), Paused: within(time.Hour)}),
+		run(v1beta1.OperationRebuild, 100, v1beta1.PhaseRecord{Name: v1beta1.PhaseTeardown, StartedAt: after(10), Paused: &metav1.Duration{Duration: time.Hour}}),
+		run(v1beta1.OperationDrill, 20, v1beta1.PhaseRecord{Name: v1beta1.PhaseCleanup, StartedAt: after(21), Paused: &metav1.Duration{Duration: time.Hour}}),
 		run(v1beta1.OperationFailover, 10), run(v1beta1.OperationTeardown, 5),
 	}
 	entry := &v1beta1.ScheduleRecord{}
 	for _, left := range [][]v1beta1.RecoveryRun{runs, runs, nil} { // each run counts once, and still when it is gone
 		RecordRuns(entry, "dev", left, begun.Add(24*time.Hour), false)
-		if want := []metav1.Duration{*within(30 * time.Minute), *within(40 * time.Minute), *within(20 * time.Minute)}; !slices.Equal(entry.RecoveryTimes, want) {
+		if want := []metav1.Duration{{Duration: 30 * time.Minute}, {Duration: 40 * time.Minute}, {Duration: 20 * time.Minute}}; !slices.Equal(entry.RecoveryTimes, want) {
 			t.Errorf("got %v, want %v", entry.RecoveryTimes, want)
 		}
 	}
@@ -169,7 +169,7 @@ func TestFoldRunsOnce(t *testing.T) {
 func TestDigestCoversOnlyTimes(t *testing.T) {
 	spec := office()
 	digest := Digest(spec)
-	spec.Priority, spec.Suspend, spec.Jitter = 7, true, &metav1.Duration{Duration: time.Minute}
+	spec.Priority, spec.Suspend, spec.Jitter = 7, true, &v1beta1.Duration{Duration: time.Minute}
 	if Digest(spec) != digest {
 		t.Error("fields without times change the digest")
 	}

@@ -43,8 +43,8 @@ type Request struct {
 func Plan(r Request) (plan *v1beta1.RecoveryPlan, omitted int) {
 	spec := v1beta1.RecoveryPlanSpec{
 		Source: v1beta1.GitSource{URL: r.URL}, Cluster: r.Cluster,
-		Waves: v1beta1.WavePolicy{Timeout: metav1.Duration{Duration: r.Timeout}},
-		Check: v1beta1.CheckPolicy{Every: &metav1.Duration{}},
+		Waves: v1beta1.WavePolicy{Timeout: v1beta1.Duration{Duration: r.Timeout}},
+		Check: v1beta1.CheckPolicy{Every: &v1beta1.Duration{}},
 		// Without egress, the sandbox has no external resources. Its operators may not run, so finalizers would stay.
 		Teardown: v1beta1.TeardownPolicy{Drain: v1beta1.DrainPolicy{Policy: v1beta1.DrainSkip}},
 		// The sandbox does not enforce NetworkPolicies. The profile stays on, because the API server is

@@ -73,8 +73,8 @@ type TeardownBudgetSpec struct {
 	//
 	// +optional
 	// +kubebuilder:default="1h"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('168h')",message="must be at least 0s and at most 168h"
-	WaitFor *metav1.Duration `json:"waitFor,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('0s') && self <= duration('168h')",message="must be at least 0s and at most 7d"
+	WaitFor *Duration `json:"waitFor,omitempty"`
 }
 
 // TeardownBudgetStatus shows how much of the budget is used.

@@ -16,14 +16,14 @@ type CheckPolicy struct {
 	//
 	// +optional
 	// +kubebuilder:default="30m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) == duration('0s') || (duration(self) >= duration('1m') && duration(self) <= duration('168h'))",message="must be at least 1m and at most 168h, or 0s to check only on request"
-	Every *metav1.Duration `json:"every,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self == duration('0s') || (self >= duration('1m') && self <= duration('168h'))",message="must be at least 1m and at most 7d, or 0s to check only on request"
+	Every *Duration `json:"every,omitempty"`
 	// MaxDrillAge is the maximum time since the last successful rebuild or drill. If it is
 	// exceeded, the check warns.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1h') && duration(self) <= duration('17520h')",message="must be at least 1h and at most 17520h"
-	MaxDrillAge *metav1.Duration `json:"maxDrillAge,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('1h') && self <= duration('17520h')",message="must be at least 1h and at most 730d"
+	MaxDrillAge *Duration `json:"maxDrillAge,omitempty"`
 	// Images sets what happens if a registry does not have an image for the nodes. Block, the
 	// default, makes it a blocker, which also stops deletions. Use Warn or Skip if the nodes can pull
 	// images that the management cluster cannot see.

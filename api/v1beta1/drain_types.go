@@ -32,8 +32,8 @@ type DrainPolicy struct {
 	//
 	// +optional
 	// +kubebuilder:default="5m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('24h')",message="must be longer than 0s and at most 24h"
-	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('24h')",message="must be longer than 0s and at most 24h"
+	Timeout Duration `json:"timeout,omitzero"`
 }
 
 // DrainOutcome is the result of a drain.

@@ -67,8 +67,8 @@ type FencePolicy struct {
 	// cancels it. The default is the time that the hook, the drain and the deletion may take.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
-	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('168h')",message="must be longer than 0s and at most 7d"
+	Timeout Duration `json:"timeout,omitzero"`
 }
 
 // Hook is an HTTP endpoint that gets a POST request. Refloat retries it until timeout if there is
@@ -93,8 +93,8 @@ type Hook struct {
 	// Timeout of the request with all retries. The default is 30s.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"
-	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('1h')",message="must be longer than 0s and at most 1h"
+	Timeout Duration `json:"timeout,omitzero"`
 }
 
 // SwitchHook sends users to the new cluster. It calls a URL or applies a directory.
@@ -126,8 +126,8 @@ type SwitchHook struct {
 	// Timeout of the request with all retries. The default is 30s.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"
-	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('1h')",message="must be longer than 0s and at most 1h"
+	Timeout Duration `json:"timeout,omitzero"`
 	// Apply is a directory with manifests to apply to the management cluster, such as DNSEndpoints, instead of url. It is read
 	// from the repository of the plan that takes over. The path and the manifests can use ${CLUSTER_NAME}, the name of that
 	// plan's cluster. The manifests can also use ${NAMESPACE}. Refloat applies the objects to the namespace of the plan. Its

@@ -1,9 +1,5 @@
 package v1beta1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
-
 // Signal is one health check. Set exactly one of its types.
 //
 // +kubebuilder:validation:XValidation:rule="(has(self.apiServer) ? 1 : 0) + (has(self.condition) ? 1 : 0) + (has(self.http) ? 1 : 0) == 1",message="set exactly one of apiServer, condition and http"
@@ -31,16 +27,16 @@ type Signal struct {
 	//
 	// +optional
 	// +kubebuilder:default="1.5s"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('10m')",message="must be at least 1s and at most 10m"
-	Interval *metav1.Duration `json:"interval,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('1s') && self <= duration('10m')",message="must be at least 1s and at most 10m"
+	Interval *Duration `json:"interval,omitempty"`
 	// UnreachableAfter is how long the server must not answer before the signal fails. If it
 	// refuses connections or reports that it is not ready, the signal fails at once. No answer can
 	// also mean a slow server or a network problem.
 	//
 	// +optional
 	// +kubebuilder:default="45s"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="must be at least 1s and at most 24h"
-	UnreachableAfter *metav1.Duration `json:"unreachableAfter,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('1s') && self <= duration('24h')",message="must be at least 1s and at most 24h"
+	UnreachableAfter *Duration `json:"unreachableAfter,omitempty"`
 }
 
 // ClusterCondition is a condition that Cluster API sets on the Cluster.

@@ -101,8 +101,8 @@ type FailoverPolicySpec struct {
 	//
 	// +optional
 	// +kubebuilder:default="1h"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('168h')",message="must be at least 0s and at most 168h"
-	Cooldown *metav1.Duration `json:"cooldown,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('0s') && self <= duration('168h')",message="must be at least 0s and at most 7d"
+	Cooldown *Duration `json:"cooldown,omitempty"`
 	// MaxAttempts is the maximum number of runs for one outage.
 	//
 	// +optional
@@ -115,21 +115,21 @@ type FailoverPolicySpec struct {
 // UnhealthyRule sets when a cluster counts as dead.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.quorum) || !has(self.signals) || self.quorum <= size(self.signals)",message="quorum must not be greater than the number of signals"
-// +kubebuilder:validation:XValidation:rule="!has(self.signals) || !has(self.__for__) || self.signals.all(s, has(s.condition) || !has(s.interval) || duration(s.interval) <= duration(self.__for__))",message="the interval of a signal must not be longer than for, because the signal must fail more than once in that time"
+// +kubebuilder:validation:XValidation:rule="!has(self.signals) || !has(self.__for__) || self.signals.all(s, has(s.condition) || !has(s.interval) || s.interval <= self.__for__)",message="the interval of a signal must not be longer than for, because the signal must fail more than once in that time"
 // +kubebuilder:validation:XValidation:rule="!has(self.quorum) || has(self.signals) || self.quorum == 1",message="quorum must be 1 without signals, because Refloat then only checks the API server"
 type UnhealthyRule struct {
 	// For is how long the signals must fail without interruption.
 	//
 	// +optional
 	// +kubebuilder:default="12s"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="must be at least 1s and at most 24h"
-	For *metav1.Duration `json:"for,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('1s') && self <= duration('24h')",message="must be at least 1s and at most 24h"
+	For *Duration `json:"for,omitempty"`
 	// RecoverFor is how long fewer signals must fail before the outage is over.
 	//
 	// +optional
 	// +kubebuilder:default="30s"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="must be at least 1s and at most 24h"
-	RecoverFor *metav1.Duration `json:"recoverFor,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('1s') && self <= duration('24h')",message="must be at least 1s and at most 24h"
+	RecoverFor *Duration `json:"recoverFor,omitempty"`
 	// Quorum is how many signals must fail at the same time. The default is all of them.
 	//
 	// +optional

@@ -1,7 +1,5 @@
 package v1beta1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 // ConditionRegistered of a run is True when every hub of the plan has the new cluster.
 const ConditionRegistered = "Registered"
 
@@ -83,8 +81,8 @@ type Hub struct {
 	// The default is 10m. If it is set, a hook may take that long to answer, and otherwise 30s.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"
-	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('1h')",message="must be longer than 0s and at most 1h"
+	Timeout Duration `json:"timeout,omitzero"`
 }
 
 // HubImport sets how the agent of the hub gets into the cluster.

@@ -1,9 +1,5 @@
 package v1beta1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
-
 // PromotedFrom sets which commits refloat cluster promote may write to ref.commit.
 type PromotedFrom struct {
 	// Plan names the plan in the same namespace whose cluster must have been verified at the commit.
@@ -16,8 +12,8 @@ type PromotedFrom struct {
 	// failure at the commit restarts the time. By default, one verification is enough.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('2160h')",message="must be at least 0s and at most 2160h"
-	VerifiedFor *metav1.Duration `json:"verifiedFor,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('0s') && self <= duration('2160h')",message="must be at least 0s and at most 90d"
+	VerifiedFor *Duration `json:"verifiedFor,omitempty"`
 	// AllowSimulated also accepts clusters that ran no containers, such as those of the sandbox.
 	//
 	// +optional

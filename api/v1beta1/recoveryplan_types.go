@@ -270,8 +270,8 @@ type ClusterReadiness struct {
 	//
 	// +optional
 	// +kubebuilder:default="20m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
-	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('168h')",message="must be longer than 0s and at most 7d"
+	Timeout Duration `json:"timeout,omitzero"`
 	// MinReadyNodes is how many nodes must be Ready before Refloat applies the workloads. Set 0 if
 	// the repository installs the pod network, because no node becomes Ready without it. All nodes
 	// must exist before the cluster is verified.
@@ -380,8 +380,8 @@ type WavePolicy struct {
 	//
 	// +optional
 	// +kubebuilder:default="10m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
-	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('168h')",message="must be longer than 0s and at most 7d"
+	Timeout Duration `json:"timeout,omitzero"`
 	// Optional selects objects that may fail. The report lists their failures. They block only
 	// objects that cannot exist without them, such as the objects in an optional Namespace.
 	//
@@ -429,15 +429,15 @@ type Objective struct {
 	// takes longer still succeeds, with the condition ObjectiveMet False.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
-	RecoveryTime *metav1.Duration `json:"recoveryTime,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('168h')",message="must be longer than 0s and at most 7d"
+	RecoveryTime *Duration `json:"recoveryTime,omitempty"`
 	// LostWrites is the recovery point objective (RPO): the longest time whose writes may be lost. It counts
 	// from the restored backup until writes stopped, and needs spec.data. A run that would lose more does not
 	// delete a cluster that answers. After a failure, it succeeds with the condition ObjectiveMet False.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('8760h')",message="must be longer than 0s and at most 8760h"
-	LostWrites *metav1.Duration `json:"lostWrites,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('8760h')",message="must be longer than 0s and at most 365d"
+	LostWrites *Duration `json:"lostWrites,omitempty"`
 }
 
 // Temporary reports whether the plan has LabelTemporary.

@@ -90,8 +90,8 @@ type RecoveryScheduleSpec struct {
 	//
 	// +optional
 	// +kubebuilder:default="1h"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1m') && duration(self) <= duration('12h')",message="must be between 1m and 12h"
-	StartingDeadline *metav1.Duration `json:"startingDeadline,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('1m') && self <= duration('12h')",message="must be between 1m and 12h"
+	StartingDeadline *Duration `json:"startingDeadline,omitempty"`
 	// Suspend pauses the schedule. Refloat does not catch up on times that pass meanwhile.
 	//
 	// +optional
@@ -107,8 +107,8 @@ type RecoveryScheduleSpec struct {
 	// Jitter spreads the runs of several plans over this time.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('6h')",message="must be between 0s and 6h"
-	Jitter *metav1.Duration `json:"jitter,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('0s') && self <= duration('6h')",message="must be between 0s and 6h"
+	Jitter *Duration `json:"jitter,omitempty"`
 	// Priority of the runs in the queue. Runs with a higher priority start first.
 	//
 	// +optional
@@ -140,18 +140,18 @@ type TeardownTimes struct {
 	//
 	// +optional
 	// +kubebuilder:default="15m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="must be between 0s and 24h"
-	Notice *metav1.Duration `json:"notice,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('0s') && self <= duration('24h')",message="must be between 0s and 24h"
+	Notice *Duration `json:"notice,omitempty"`
 	// InUse delays the teardown of a cluster that is in use.
 	//
 	// +optional
 	InUse *InUsePolicy `json:"inUse,omitempty"`
-	// MaxSnooze is the maximum time for which users can delay a teardown.
+	// MaxSnooze is the maximum time for which snoozes and wakes delay a teardown. Other holds have no limit.
 	//
 	// +optional
 	// +kubebuilder:default="12h"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('168h')",message="must be between 0s and 168h"
-	MaxSnooze *metav1.Duration `json:"maxSnooze,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('0s') && self <= duration('168h')",message="must be between 0s and 7d"
+	MaxSnooze *Duration `json:"maxSnooze,omitempty"`
 }
 
 // InUsePolicy sets when a cluster counts as in use. Set at least one of jobs, leases and
@@ -170,20 +170,20 @@ type InUsePolicy struct {
 	// WritesWithin counts a cluster as in use if a user changed an object within this time, for example with kubectl.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s')",message="must be a duration such as 30m or 24h"
-	WritesWithin *metav1.Duration `json:"writesWithin,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('0s')",message="must be a duration such as 30m or 24h"
+	WritesWithin *Duration `json:"writesWithin,omitempty"`
 	// Postpone is how long to wait before Refloat checks again.
 	//
 	// +optional
 	// +kubebuilder:default="15m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1m') && duration(self) <= duration('24h')",message="must be between 1m and 24h"
-	Postpone *metav1.Duration `json:"postpone,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('1m') && self <= duration('24h')",message="must be between 1m and 24h"
+	Postpone *Duration `json:"postpone,omitempty"`
 	// AtMost limits the total delay. Then the cluster is deleted even if it is in use.
 	//
 	// +optional
 	// +kubebuilder:default="3h"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1m') && duration(self) <= duration('168h')",message="must be between 1m and 168h"
-	AtMost *metav1.Duration `json:"atMost,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('1m') && self <= duration('168h')",message="must be between 1m and 7d"
+	AtMost *Duration `json:"atMost,omitempty"`
 }
 
 // RebuildTimes sets when clusters are rebuilt. A rebuild starts clusters that are down, and does not
@@ -204,14 +204,14 @@ type RebuildTimes struct {
 	//
 	// +optional
 	// +kubebuilder:default="5m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('12h')",message="must be between 0s and 12h"
-	Margin *metav1.Duration `json:"margin,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('0s') && self <= duration('12h')",message="must be between 0s and 12h"
+	Margin *Duration `json:"margin,omitempty"`
 	// Expected is the duration of a rebuild, used until Refloat has measured one. The default is
 	// the recovery time objective of the plan, or 30 minutes without one.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('24h')",message="must be longer than 0s and at most 24h"
-	Expected *metav1.Duration `json:"expected,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('24h')",message="must be longer than 0s and at most 24h"
+	Expected *Duration `json:"expected,omitempty"`
 	// Replace also deletes and recreates clusters that are running. It is for schedules without a teardown.
 	//
 	// +optional

@@ -221,8 +221,9 @@ type ScheduledTime struct {
 	//
 	// +required
 	UID types.UID `json:"uid"`
-	// Authors cannot approve the run. The first last changed the schedule, and the others did so before a restore
-	// of the management cluster. If the first is unknown, the list is empty and no one can approve the run.
+	// Authors cannot approve the run. The first last changed the schedule. The others did so before a restore of the
+	// management cluster, or chose the time with refloat wake --for. If the first is unknown, the list is empty and no one
+	// can approve the run.
 	//
 	// +optional
 	// +listType=atomic

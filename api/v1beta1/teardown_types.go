@@ -1,7 +1,5 @@
 package v1beta1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 // TeardownRule sets whether runs may delete the cluster.
 //
 // +kubebuilder:validation:Enum=Allowed;NeedsApproval;Forbidden
@@ -39,8 +37,8 @@ type TeardownPolicy struct {
 	//
 	// +optional
 	// +kubebuilder:default="30m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
-	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('168h')",message="must be longer than 0s and at most 7d"
+	Timeout Duration `json:"timeout,omitzero"`
 	// Drain sets how Refloat deletes load balancers, volumes and other external resources before it
 	// deletes the cluster. Drills drain their clusters, too.
 	//

@@ -1,9 +1,5 @@
 package v1beta1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
-
 // VerifyPolicy configures the comparison of the new cluster with the repository.
 type VerifyPolicy struct {
 	// Thorough compares every object by a server-side dry run. By default, Refloat does so only
@@ -15,8 +11,8 @@ type VerifyPolicy struct {
 	// restarts when an object becomes unhealthy. It counts towards the recovery time.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('1h')",message="must be at least 0s and at most 1h"
-	StableFor *metav1.Duration `json:"stableFor,omitempty"`
+	// +kubebuilder:validation:XValidation:rule="self >= duration('0s') && self <= duration('1h')",message="must be at least 0s and at most 1h"
+	StableFor *Duration `json:"stableFor,omitempty"`
 	// Checks are tests of your own. They run in order when the cluster matches the repository, and the run fails if
 	// one does. They count towards the recovery time.
 	//
@@ -71,8 +67,8 @@ type Check struct {
 	// Timeout of the check. A request is repeated until then. The default is 2m.
 	//
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"
-	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// +kubebuilder:validation:XValidation:rule="self > duration('0s') && self <= duration('1h')",message="must be longer than 0s and at most 1h"
+	Timeout Duration `json:"timeout,omitzero"`
 }
 
 // ServiceCheck is an HTTP request to a Service of the new cluster.

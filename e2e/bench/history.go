@@ -197,7 +197,7 @@ func (f *fleet) rebuilds(ctx context.Context, repository string, n int) ([]*v1be
 	for i := range n {
 		plan := scheduleload.Plan(fmt.Sprintf("web-%03d", i))
 		plan.Spec.Source.URL, plan.Spec.Cluster.Path = "file://"+repository, "cluster"
-		plan.Spec.Check.Every = &metav1.Duration{}
+		plan.Spec.Check.Every = &v1beta1.Duration{}
 		run := requested(plan.Name, v1beta1.OperationRebuild)
 		// Builds of v1alpha1 have another name for spec.check. The API server drops it for newer ones.
 		older := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"evaluate":{"every":"0s"}}}`))

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -70,7 +69,7 @@ func (f *fleet) morning(ctx context.Context, c *controller, name, repository str
 	plan := scheduleload.Plan(name)
 	plan.Spec.Source.URL, plan.Spec.Cluster.Path, plan.Spec.Check.Images = "file://"+repository, "cluster", v1beta1.ImagesSkip
 	if !evaluated {
-		plan.Spec.Check.Every = &metav1.Duration{}
+		plan.Spec.Check.Every = &v1beta1.Duration{}
 	}
 	if err := f.Client.Create(ctx, plan); err != nil {
 		return 0, err

@@ -159,14 +159,14 @@ func planOf(namespace, repository string) *v1beta1.RecoveryPlan {
 		Spec: v1beta1.RecoveryPlanSpec{
 			Source: v1beta1.GitSource{URL: "file://" + repository, Ref: v1beta1.GitRef{Branch: "main"}},
 			Cluster: v1beta1.ClusterTemplate{Name: clusterName, Path: "capi",
-				Ready: v1beta1.ClusterReadiness{Timeout: metav1.Duration{Duration: 5 * time.Minute}, MinReadyNodes: ptr.To[int32](0)}},
+				Ready: v1beta1.ClusterReadiness{Timeout: v1beta1.Duration{Duration: 5 * time.Minute}, MinReadyNodes: ptr.To[int32](0)}},
 			State: []v1beta1.StatePath{{Path: "state"}},
 			BootstrapSecrets: []v1beta1.BootstrapSecret{{
 				SecretRef: v1beta1.LocalSecretReference{Name: bootstrapSecretName},
 				Namespace: "flux-system",
 			}},
-			Objective: v1beta1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Hour}},
-			Check:     v1beta1.CheckPolicy{Every: &metav1.Duration{}}, // its writes would be counted
+			Objective: v1beta1.Objective{RecoveryTime: &v1beta1.Duration{Duration: time.Hour}},
+			Check:     v1beta1.CheckPolicy{Every: &v1beta1.Duration{}}, // its writes would be counted
 		},
 	}
 }

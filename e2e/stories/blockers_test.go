@@ -74,7 +74,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
 	policy.Spec.PlanRef.Name, policy.Spec.MaxUnhealthyClusters = name, noBreaker
-	policy.Spec.Unhealthy.RecoverFor = &metav1.Duration{Duration: 2 * time.Second}
+	policy.Spec.Unhealthy.RecoverFor = &v1beta1.Duration{Duration: 2 * time.Second}
 	if err := c.Create(t.Context(), policy); err != nil {
 		t.Fatal(err)
 	}

@@ -70,8 +70,8 @@ func TestPolicy(t *testing.T) {
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: s.name}}
 	policy.Spec = v1beta1.FailoverPolicySpec{
 		PlanRef:              v1beta1.PlanReference{Name: s.name},
-		Unhealthy:            v1beta1.UnhealthyRule{RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
-		Cooldown:             &metav1.Duration{},
+		Unhealthy:            v1beta1.UnhealthyRule{RecoverFor: &v1beta1.Duration{Duration: 2 * time.Second}},
+		Cooldown:             &v1beta1.Duration{},
 		MaxUnhealthyClusters: noBreaker,
 	}
 	check(t, managementClient(t).Create(t.Context(), policy))

@@ -36,7 +36,7 @@ func TestScheduleLooksForUse(t *testing.T) {
 	}
 	c := managementClient(t)
 	schedule := createSchedule(t, c, name, func(schedule *v1beta1.RecoverySchedule, next time.Time) {
-		minute := &metav1.Duration{Duration: time.Minute}
+		minute := &v1beta1.Duration{Duration: time.Minute}
 		schedule.Spec = timetable(name, next, next.Add(12*time.Hour))
 		schedule.Spec.Teardown.InUse = &v1beta1.InUsePolicy{Leases: true, Jobs: true, WritesWithin: minute, Postpone: minute}
 	})

@@ -63,7 +63,7 @@ func TestManagementClusterLost(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "expiry"},
 		Spec: v1beta1.RecoveryScheduleSpec{
 			PlanSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"expired": "true"}},
-			Teardown:     &v1beta1.TeardownTimes{Cron: "* * * * *", Notice: &metav1.Duration{}},
+			Teardown:     &v1beta1.TeardownTimes{Cron: "* * * * *", Notice: &v1beta1.Duration{}},
 		},
 	}
 	check(t, o.client.Create(t.Context(), schedule))
@@ -199,7 +199,7 @@ func (o *orphans) blockedTeardown(t *testing.T, name string) (*v1beta1.TeardownB
 	t.Helper()
 	budget := &v1beta1.TeardownBudget{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "freeze"},
-		Spec:       v1beta1.TeardownBudgetSpec{MaxPerHour: new(int32), WaitFor: &metav1.Duration{Duration: time.Hour}},
+		Spec:       v1beta1.TeardownBudgetSpec{MaxPerHour: new(int32), WaitFor: &v1beta1.Duration{Duration: time.Hour}},
 	}
 	check(t, o.client.Create(t.Context(), budget))
 	run := o.detach(t, "teardown", name, "--confirm", name)

@@ -125,7 +125,7 @@ func timetable(plan string, teardown, rebuild time.Time) v1beta1.RecoverySchedul
 	return v1beta1.RecoveryScheduleSpec{
 		PlanRef:  &v1beta1.PlanReference{Name: plan},
 		TimeZone: "UTC",
-		Teardown: &v1beta1.TeardownTimes{Cron: daily(teardown), Notice: &metav1.Duration{}},
+		Teardown: &v1beta1.TeardownTimes{Cron: daily(teardown), Notice: &v1beta1.Duration{}},
 		Rebuild:  &v1beta1.RebuildTimes{Cron: daily(rebuild)},
 	}
 }

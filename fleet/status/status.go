@@ -95,8 +95,8 @@ type Cluster struct {
 	Blockers []v1beta1.Finding `json:"blockers,omitempty"`
 	LastRun  *v1beta1.LastRun  `json:"lastRun,omitempty"`
 	// LastDrill is the last drill or rebuild that succeeded.
-	LastDrill *v1beta1.LastRun `json:"lastDrill,omitempty"`
-	Objective *metav1.Duration `json:"objective,omitempty"`
+	LastDrill *v1beta1.LastRun  `json:"lastDrill,omitempty"`
+	Objective *v1beta1.Duration `json:"objective,omitempty"`
 
 	plan      *v1beta1.RecoveryPlan
 	live      *clusterv1.Cluster

@@ -238,7 +238,7 @@ func TestEvents(t *testing.T) {
 	o := status.Build(office(held("dev", 11, v1beta1.HoldAll), func(in *objects) {
 		in.Plans = append(in.Plans, v1beta1.RecoveryPlan{ObjectMeta: named("qa")}, v1beta1.RecoveryPlan{ObjectMeta: named("test")})
 		in.Plans[1].Spec.Cluster.Name, in.Plans[2].Spec.Cluster.Name = "qa", "test"
-		in.Schedules[0].Spec.Jitter = &metav1.Duration{Duration: 10 * time.Minute}
+		in.Schedules[0].Spec.Jitter = &v1beta1.Duration{Duration: 10 * time.Minute}
 		in.Holds = append(in.Holds, v1beta1.Hold{ObjectMeta: named("freeze"), Spec: v1beta1.HoldSpec{
 			From: &metav1.Time{Time: now.Add(24 * time.Hour)}, Reason: "release",
 		}})

@@ -49,7 +49,7 @@ func planSpec(name string) v1beta1.RecoveryPlanSpec {
 		Source:    v1beta1.GitSource{URL: "https://git.example.com/fleet.git", Ref: v1beta1.GitRef{Branch: "main"}},
 		Cluster:   v1beta1.ClusterTemplate{Name: name, Path: "clusters/" + name},
 		State:     []v1beta1.StatePath{{Path: "apps"}},
-		Objective: v1beta1.Objective{RecoveryTime: &metav1.Duration{Duration: 15 * time.Minute}},
+		Objective: v1beta1.Objective{RecoveryTime: &v1beta1.Duration{Duration: 15 * time.Minute}},
 	}
 }
 
@@ -273,7 +273,7 @@ func thousand(t testing.TB, namespace string) *fleet {
 	f, long := &fleet{namespace: namespace}, strings.Repeat("<word> ", 140)
 	for i := range 20 {
 		s := f.schedule(fmt.Sprint("team-", i), fmt.Sprint(i), fmt.Sprintf("%d 20 * * 1-5", i), fmt.Sprintf("%d 8 * * 1-5", i))
-		s.Spec.Jitter = &metav1.Duration{Duration: 10 * time.Minute}
+		s.Spec.Jitter = &v1beta1.Duration{Duration: 10 * time.Minute}
 	}
 	for i := range 1000 {
 		p := f.plan(clusterName(i), fmt.Sprint(i/50), i%3 != 0, time.Duration(400+i)*time.Second, oneDay)

@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -70,7 +69,7 @@ func TestReplacedClusterIsNotRed(t *testing.T) {
 func TestOneClickStaysWithinTheLimitOfTheSchedule(t *testing.T) {
 	f := &fleet{namespace: "s"}
 	f.plan("dev", "dev", true, 0, 0)
-	f.schedule("nights", "dev", "0 20 * * *", "0 8 * * *").Spec.Teardown.MaxSnooze = &metav1.Duration{Duration: 30 * time.Minute}
+	f.schedule("nights", "dev", "0 20 * * *", "0 8 * * *").Spec.Teardown.MaxSnooze = &v1beta1.Duration{Duration: 30 * time.Minute}
 	view(t, f, "/plans/s/dev").expect(t, "the button", http.StatusOK, "Snooze until today 19:30")
 }
 

@@ -134,7 +134,7 @@ func TestFindings(t *testing.T) {
 	}
 	drilled := func(maxAge, ago time.Duration) []Finding {
 		plan := &v1beta1.RecoveryPlan{}
-		plan.Spec.Check.MaxDrillAge = &metav1.Duration{Duration: maxAge}
+		plan.Spec.Check.MaxDrillAge = &v1beta1.Duration{Duration: maxAge}
 		if ago > 0 {
 			plan.Status.LastRuns = []v1beta1.LastRun{{Proves: true, FinishedAt: metav1.NewTime(now.Add(-ago))}}
 		}
@@ -142,7 +142,7 @@ func TestFindings(t *testing.T) {
 	}
 	recovered := func(took, objective time.Duration) []Finding {
 		plan := &v1beta1.RecoveryPlan{}
-		plan.Spec.Objective.RecoveryTime = &metav1.Duration{Duration: objective}
+		plan.Spec.Objective.RecoveryTime = &v1beta1.Duration{Duration: objective}
 		plan.Status.LastRuns = []v1beta1.LastRun{{Proves: true, RecoveryTime: metav1.Duration{Duration: took}}}
 		return recoveredInTime(t.Context(), &Subject{plan: plan})
 	}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -34,7 +33,7 @@ func certifying(t *testing.T, w *world) *attestation.VerifyingKey {
 	}))
 	w.plan(func(p *v1beta1.RecoveryPlan) {
 		p.Spec.Verify = v1beta1.VerifyPolicy{
-			Thorough: true, StableFor: &metav1.Duration{Duration: 30 * time.Second},
+			Thorough: true, StableFor: &v1beta1.Duration{Duration: 30 * time.Second},
 			AttestationSecretRef: &v1beta1.LocalSecretReference{Name: "signing"},
 		}
 	})

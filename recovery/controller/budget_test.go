@@ -28,7 +28,7 @@ func mostDown(s string) func(*v1beta1.TeardownBudgetSpec) {
 }
 
 func waitFor(d time.Duration) func(*v1beta1.TeardownBudgetSpec) {
-	return func(s *v1beta1.TeardownBudgetSpec) { s.WaitFor = &metav1.Duration{Duration: d} }
+	return func(s *v1beta1.TeardownBudgetSpec) { s.WaitFor = &v1beta1.Duration{Duration: d} }
 }
 
 func (w *world) budget(changes ...func(*v1beta1.TeardownBudgetSpec)) {
@@ -148,7 +148,7 @@ func TestTurnByTurn(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1beta1.RecoveryPlan) {
 		labeled(p)
-		p.Spec.Teardown.Timeout = metav1.Duration{Duration: 10 * time.Minute}
+		p.Spec.Teardown.Timeout = v1beta1.Duration{Duration: 10 * time.Minute}
 	})
 	w.verified("dev")
 	w.sibling("other", true)

@@ -80,7 +80,7 @@ func TestEvaluationWithTheRealEngine(t *testing.T) {
 		p.Spec.Source = v1beta1.GitSource{
 			URL: server.URL("fleet.git"), SecretRef: &v1beta1.LocalSecretReference{Name: "git"}, Mirrors: []v1beta1.GitMirror{{URL: "http://127.0.0.1:1/fleet.git"}},
 		}
-		p.Spec.Check.Every = &metav1.Duration{}
+		p.Spec.Check.Every = &v1beta1.Duration{}
 	})
 	withoutSecret("age")(w)
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{Namespace: namespace, Name: "git", Data: map[string][]byte{"ca.crt": server.CA()}}))

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -193,7 +192,7 @@ func TestDrillWhoseNameIsTaken(t *testing.T) {
 
 func TestDrillThatMissesItsObjective(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Objective.RecoveryTime = &metav1.Duration{Duration: 1} })
+	w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Objective.RecoveryTime = &v1beta1.Duration{Duration: 1} })
 	w.requestRun("drill", v1beta1.OperationDrill)
 	if run := w.finish("drill"); recovery.OutcomeOf(run) != v1beta1.DrillMissed || run.Status.Failure != nil {
 		t.Errorf("outcome %q, failure %+v", recovery.OutcomeOf(run), run.Status.Failure)

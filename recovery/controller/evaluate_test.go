@@ -176,7 +176,7 @@ func breakages() map[string]breakage {
 		"its hub has no Secret": {plan: func(p *v1beta1.RecoveryPlan) {
 			p.Spec.Hubs = []v1beta1.Hub{{Name: "hub", Type: "Hook", URL: "https://hub.example.com", SecretRef: &v1beta1.LocalSecretReference{Name: "gone"}}}
 		}, status: "True", found: []string{"wHubs"}},
-		"never drilled": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Check.MaxDrillAge = &metav1.Duration{Duration: time.Hour} },
+		"never drilled": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Check.MaxDrillAge = &v1beta1.Duration{Duration: time.Hour} },
 			status: "True", found: []string{"wLastDrill"}},
 	}
 }
@@ -372,7 +372,7 @@ func TestEvaluationWhileOthersWrite(t *testing.T) {
 // regular ones.
 func TestEvaluationOnRequest(t *testing.T) {
 	w := newWorld(t)
-	w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Check.Every = &metav1.Duration{} })
+	w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Check.Every = &v1beta1.Duration{} })
 	for i, request := range []string{"", "a", "a", "b"} {
 		plan := w.planned()
 		plan.Annotations = map[string]string{keys.AnnotationCheck: request}

@@ -170,7 +170,7 @@ func TestWaivedFenceIsTriedAgain(t *testing.T) {
 func TestFenceTakesTooLong(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1beta1.RecoveryPlan) {
-		p.Spec.Failover = &v1beta1.PlanFailover{Fence: v1beta1.FencePolicy{Timeout: metav1.Duration{Duration: time.Minute}}}
+		p.Spec.Failover = &v1beta1.PlanFailover{Fence: v1beta1.FencePolicy{Timeout: v1beta1.Duration{Duration: time.Minute}}}
 	})
 	w.other()
 	w.existing(earlier)

@@ -18,7 +18,7 @@ import (
 )
 
 var (
-	hookHub = v1beta1.Hub{Name: "cmdb", Type: "Hook", URL: "https://cmdb.example.com", Timeout: metav1.Duration{Duration: 10 * time.Second}}
+	hookHub = v1beta1.Hub{Name: "cmdb", Type: "Hook", URL: "https://cmdb.example.com", Timeout: v1beta1.Duration{Duration: 10 * time.Second}}
 	// brokenHub has no kubeconfig Secret.
 	brokenHub = v1beta1.Hub{
 		Name: "argo", Type: "ArgoCD", Namespace: "argocd", ObjectName: "dev", Timeout: hookHub.Timeout,

@@ -6,8 +6,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -28,7 +26,7 @@ func rehearsing(t *testing.T) *world {
 		Namespace: namespace, Name: "run",
 		Spec: v1beta1.RecoveryRunSpec{
 			PlanRef: v1beta1.PlanReference{Name: "other"}, Operation: v1beta1.OperationDrill,
-			Drill: v1beta1.DrillRequest{Rehearses: &v1beta1.PlanReference{Name: "plan"}, Keep: &metav1.Duration{Duration: 10 * time.Second}},
+			Drill: v1beta1.DrillRequest{Rehearses: &v1beta1.PlanReference{Name: "plan"}, Keep: &v1beta1.Duration{Duration: 10 * time.Second}},
 		},
 	}))
 	return w
@@ -72,7 +70,7 @@ func TestKeptDrillDoesNotHideLaterRuns(t *testing.T) {
 	w.existing(earlier)
 	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
 		Namespace: namespace, Name: "drill",
-		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationDrill, Drill: v1beta1.DrillRequest{Keep: &metav1.Duration{Duration: time.Minute}}},
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationDrill, Drill: v1beta1.DrillRequest{Keep: &v1beta1.Duration{Duration: time.Minute}}},
 	}))
 	w.until("drill", "the kept copy", recovery.Keeping)
 	w.step("drill")

@@ -339,7 +339,7 @@ func (w *world) plan(change func(*v1beta1.RecoveryPlan)) {
 			Cluster:          v1beta1.ClusterTemplate{Name: "dev", Path: "capi"},
 			State:            []v1beta1.StatePath{{Path: "state"}},
 			BootstrapSecrets: []v1beta1.BootstrapSecret{{SecretRef: v1beta1.LocalSecretReference{Name: "age"}, Namespace: "flux-system"}},
-			Objective:        v1beta1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Hour}},
+			Objective:        v1beta1.Objective{RecoveryTime: &v1beta1.Duration{Duration: time.Hour}},
 		},
 	}
 	if change != nil {

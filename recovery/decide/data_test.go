@@ -109,9 +109,9 @@ func TestFailedBackupKeepsTheCluster(t *testing.T) {
 }
 
 func TestRecoveryPointObjective(t *testing.T) {
-	minutes := func(n int) *metav1.Duration { return &metav1.Duration{Duration: time.Duration(n) * time.Minute} }
-	lost := func(loss *metav1.Duration) *v1beta1.DataRecord {
-		return &v1beta1.DataRecord{Restored: true, LostWrites: loss}
+	minutes := func(n int) *v1beta1.Duration { return &v1beta1.Duration{Duration: time.Duration(n) * time.Minute} }
+	lost := func(loss *v1beta1.Duration) *v1beta1.DataRecord {
+		return &v1beta1.DataRecord{Restored: true, LostWrites: (*metav1.Duration)(loss)}
 	}
 	point := v1beta1.Objective{LostWrites: minutes(5)}
 	both := func(n int) v1beta1.Objective {

@@ -152,7 +152,7 @@ func takingOver(phase v1beta1.Phase, changes ...func(*recovery.Observation)) rec
 	}
 	primary := plan("a", "dev")
 	primary.Spec.Failover = &v1beta1.PlanFailover{
-		Fence:  v1beta1.FencePolicy{Method: v1beta1.FenceDeleteAfterHook, Hook: &v1beta1.Hook{URL: "https://off"}, Timeout: metav1.Duration{Duration: 10 * time.Minute}},
+		Fence:  v1beta1.FencePolicy{Method: v1beta1.FenceDeleteAfterHook, Hook: &v1beta1.Hook{URL: "https://off"}, Timeout: v1beta1.Duration{Duration: 10 * time.Minute}},
 		Switch: []v1beta1.SwitchHook{{Name: "dns"}, {Name: "lb"}},
 	}
 	recovery.RecordStart(run, primary, t0)

@@ -66,7 +66,7 @@ func TestCleanupFailureIsAdded(t *testing.T) {
 func TestObjective(t *testing.T) {
 	for took, want := range map[time.Duration]metav1.ConditionStatus{time.Minute: metav1.ConditionTrue, time.Minute + time.Second: metav1.ConditionFalse} {
 		run := in(rebuilding, v1beta1.PhaseVerify).Run
-		run.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: time.Minute}
+		run.Status.Pinned.Plan.Objective.RecoveryTime = &v1beta1.Duration{Duration: time.Minute}
 		recovery.RecordVerified(run, "1 of 1 objects match", t0.Add(took))
 		if got := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet); got == nil || got.Status != want {
 			t.Errorf("%s: %+v", took, got)
@@ -90,7 +90,7 @@ func TestAFailoverRecoversWithItsSwitch(t *testing.T) {
 		"no hooks, not committed": {fails: v1beta1.PhaseCommit, status: metav1.ConditionFalse},
 	} {
 		run := takingOver(v1beta1.PhaseVerify).Run
-		run.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: 10 * time.Minute}
+		run.Status.Pinned.Plan.Objective.RecoveryTime = &v1beta1.Duration{Duration: 10 * time.Minute}
 		if !test.hooks {
 			run.Status.Pinned.FromPlan.Failover.Switch = nil
 		}

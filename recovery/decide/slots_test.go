@@ -18,7 +18,7 @@ func under(budgets ...recovery.Budget) change {
 }
 
 func named(name string, wait time.Duration, b recovery.Budget) recovery.Budget {
-	b.Budget = budgetOf(v1beta1.TeardownBudgetSpec{WaitFor: &metav1.Duration{Duration: wait}})
+	b.Budget = budgetOf(v1beta1.TeardownBudgetSpec{WaitFor: &v1beta1.Duration{Duration: wait}})
 	b.Budget.Name = name
 	return b
 }

@@ -307,7 +307,7 @@ const maxMessage = 1000
 func Clip(s string) string { return text.Shorten(s, maxMessage) }
 
 // OrDefault returns a duration of a policy, or fallback if it is not set or not positive.
-func OrDefault(d *metav1.Duration, fallback time.Duration) time.Duration {
+func OrDefault(d *v1beta1.Duration, fallback time.Duration) time.Duration {
 	if d == nil || d.Duration <= 0 {
 		return fallback
 	}

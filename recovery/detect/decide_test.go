@@ -66,7 +66,7 @@ func TestDecide(t *testing.T) {
 		"dead, not for long":   {dead(11), detect.Rest, "Watching", metav1.ConditionUnknown, 12},
 		"dead for long enough": {dead(12), detect.Confirm, "Watching", metav1.ConditionUnknown, 0},
 		"as the policy says": {with(dead(3), func(o *detect.Observation) {
-			o.Policy.Spec.Unhealthy.For = &metav1.Duration{Duration: 3 * time.Second}
+			o.Policy.Spec.Unhealthy.For = &v1beta1.Duration{Duration: 3 * time.Second}
 		}), detect.Confirm, "Watching", metav1.ConditionUnknown, 0},
 		"counts from the planned downtime":    {with(dead(100), func(o *detect.Observation) { o.UpFrom = at(95) }), detect.Rest, "Watching", metav1.ConditionUnknown, 107},
 		"a barrier":                           {with(dead(100), func(o *detect.Observation) { o.Barrier = detect.Barrier{Reason: "Held", Message: "m"} }), detect.Confirm, "Held", metav1.ConditionUnknown, 0},

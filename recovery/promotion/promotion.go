@@ -100,7 +100,7 @@ func isOf(p v1beta1.RecoveryPoint, cluster v1beta1.KnownIncarnation) bool {
 	return made != nil && p.Rank == v1beta1.RankRebuilt && p.Time != nil && made.At.Unix() == p.Time.Unix()
 }
 
-func refusal(c Candidate, need *metav1.Duration, failed *v1beta1.FailedCommit) string {
+func refusal(c Candidate, need *v1beta1.Duration, failed *v1beta1.FailedCommit) string {
 	switch has := time.Duration(c.VerifiedSeconds) * time.Second; {
 	case failed != nil && failed.Commit == c.Commit:
 		return "it failed in run " + failed.Run

@@ -78,7 +78,7 @@ func TestCandidates(t *testing.T) {
 		"the failed commit":     {points{verified("bad", 0, 30)}, "", "", ""},
 	} {
 		src, qa := planFrom("prod", "qa").Spec.Source, planFrom("qa", "")
-		src.PromotedFrom.VerifiedFor = &metav1.Duration{Duration: 24 * time.Hour}
+		src.PromotedFrom.VerifiedFor = &v1beta1.Duration{Duration: 24 * time.Hour}
 		qa.Status.Points = test.points
 		record := v1beta1.ClusterRecordSpec{FailedCommit: &v1beta1.FailedCommit{Commit: "bad"}}
 		record.Incarnation = v1beta1.KnownIncarnation{UID: "live", Rebuilt: &v1beta1.RebuiltCluster{At: metav1.NewTime(hour(70))}}

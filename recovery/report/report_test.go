@@ -34,7 +34,7 @@ func finishedRun() *v1beta1.RecoveryRun {
 		Status: v1beta1.RecoveryRunStatus{
 			StartedAt: at(0), FinishedAt: at(90), RecoveredAt: at(70),
 			Pinned: &v1beta1.PinnedInputs{Commit: strings.Repeat("a", 40), Plan: v1beta1.RecoveryPlanSpec{
-				Objective: v1beta1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Minute}}}},
+				Objective: v1beta1.Objective{RecoveryTime: &v1beta1.Duration{Duration: time.Minute}}}},
 			Target:     &v1beta1.Incarnation{Name: "dev-drill-1a2b3c", Simulated: true},
 			Phases:     []v1beta1.PhaseRecord{{Name: v1beta1.PhasePreflight, StartedAt: *at(0), FinishedAt: at(2), Message: "3 objects"}},
 			Conditions: []metav1.Condition{{Type: v1beta1.ConditionCleanedUp, Status: metav1.ConditionTrue}},

@@ -4,8 +4,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -13,7 +11,7 @@ import (
 // because its run is queued or was created late. The warning contains the expected delay.
 func TestLateForReadyBy(t *testing.T) {
 	ready := func(s *v1beta1.RecoveryScheduleSpec) {
-		s.Rebuild = &v1beta1.RebuildTimes{ReadyBy: "0 8 * * *", Expected: &metav1.Duration{Duration: 30 * time.Minute}}
+		s.Rebuild = &v1beta1.RebuildTimes{ReadyBy: "0 8 * * *", Expected: &v1beta1.Duration{Duration: 30 * time.Minute}}
 	}
 	for name, test := range map[string]struct {
 		times []string

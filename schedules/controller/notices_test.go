@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -17,7 +16,7 @@ import (
 func TestNotice(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
-		s.Teardown.Notice = &metav1.Duration{Duration: 15 * time.Minute}
+		s.Teardown.Notice = &v1beta1.Duration{Duration: 15 * time.Minute}
 	})
 	found := func() []notifications.Event {
 		plans := &v1beta1.RecoveryPlanList{}

@@ -72,7 +72,7 @@ func TestGivenUp(t *testing.T) {
 func TestNoNoticeDuringAHold(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
-		s.Teardown.Notice = &metav1.Duration{Duration: 15 * time.Minute}
+		s.Teardown.Notice = &v1beta1.Duration{Duration: 15 * time.Minute}
 	})
 	w.hold("23:00")
 	for _, at := range []string{"19:45", "19:59", "20:00", "22:44"} {

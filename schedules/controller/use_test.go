@@ -47,7 +47,7 @@ func TestInUseForTooLong(t *testing.T) {
 		}
 		s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
 			inUse(s)
-			s.Teardown.InUse.AtMost = &metav1.Duration{Duration: 20 * time.Minute}
+			s.Teardown.InUse.AtMost = &v1beta1.Duration{Duration: 20 * time.Minute}
 		})
 		w.at("20:00", s)
 		w.triggered()

@@ -14,7 +14,7 @@ import (
 )
 
 func withNotice(s *v1beta1.RecoveryScheduleSpec) {
-	s.Teardown.Notice = &metav1.Duration{Duration: 15 * time.Minute}
+	s.Teardown.Notice = &v1beta1.Duration{Duration: 15 * time.Minute}
 }
 
 // wake brings the cluster up, with the hold of refloat wake --for.

@@ -72,7 +72,7 @@ const objective = 5 * time.Minute
 // Prepare makes a plan that of a development cluster, whose data may be lost.
 func Prepare(plan *v1beta1.RecoveryPlan) {
 	plan.Spec.Teardown.Disposable = v1beta1.DisposableObjectsAndVolumes
-	plan.Spec.Objective.RecoveryTime = &metav1.Duration{Duration: objective}
+	plan.Spec.Objective.RecoveryTime = &v1beta1.Duration{Duration: objective}
 }
 
 // steps are in the order of the demo. Each needs the state that the one before it leaves.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -52,7 +51,7 @@ func (n *night) spec(plan v1beta1.PlanReference) v1beta1.RecoveryScheduleSpec {
 	return v1beta1.RecoveryScheduleSpec{
 		PlanRef: &plan, TimeZone: "UTC",
 		Teardown: &v1beta1.TeardownTimes{Cron: daily(n.teardown)},
-		Rebuild:  &v1beta1.RebuildTimes{ReadyBy: daily(n.readyBy), Margin: &metav1.Duration{Duration: n.margin}},
+		Rebuild:  &v1beta1.RebuildTimes{ReadyBy: daily(n.readyBy), Margin: &v1beta1.Duration{Duration: n.margin}},
 	}
 }
 

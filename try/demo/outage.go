@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -45,7 +44,7 @@ func (d *Demo) watchCluster(ctx context.Context) (*v1beta1.FailoverPolicy, error
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: d.named("outages"), Spec: v1beta1.FailoverPolicySpec{
 		PlanRef: d.planRef(), Mode: v1beta1.FailoverAutomatic,
 		Unhealthy: v1beta1.UnhealthyRule{
-			For: &metav1.Duration{Duration: deadAfter},
+			For: &v1beta1.Duration{Duration: deadAfter},
 			// A policy needs two signals to act without an approval.
 			Signals: []v1beta1.Signal{
 				{Name: "api-server", APIServer: &v1beta1.APIServerSignal{}},

@@ -22,7 +22,7 @@ import (
 // TestPlanValidation checks plans against the rules that the API server enforces.
 func TestPlanValidation(t *testing.T) {
 	refused := planRules(t)
-	within := func(d time.Duration) *metav1.Duration { return &metav1.Duration{Duration: d} }
+	within := func(d time.Duration) *v1beta1.Duration { return &v1beta1.Duration{Duration: d} }
 	url := func(s string) func(*v1beta1.RecoveryPlanSpec) {
 		return func(p *v1beta1.RecoveryPlanSpec) { p.Source.URL = s }
 	}
@@ -228,7 +228,7 @@ func TestRunIsImmutable(t *testing.T) {
 		"what is retried":      {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Operation, s.Rebuild.RetryOf = "Rebuild", "dev-1" }, true},
 		"holds overridden":     {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Overrides = []v1beta1.Override{"Holds"} }, true},
 		"overrides, no name":   {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Overrides, s.RequestedBy = []v1beta1.Override{"Holds"}, "" }, true},
-		"kept":                 {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Drill.Keep = &metav1.Duration{Duration: time.Hour} }, true},
+		"kept":                 {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Drill.Keep = &v1beta1.Duration{Duration: time.Hour} }, true},
 		"rehearsal":            {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Drill.Rehearses = &v1beta1.PlanReference{Name: "prod"} }, true},
 		"still repeated":       {repeated, func(*v1beta1.RecoveryRunSpec) {}, false},
 		"repeated no more":     {repeated, func(s *v1beta1.RecoveryRunSpec) { s.Skipped = nil }, true},
@@ -298,7 +298,7 @@ func TestBudgetValidation(t *testing.T) {
 		return func(s *v1beta1.TeardownBudgetSpec) { s.MaxDown = &v }
 	}
 	waits := func(d time.Duration) func(*v1beta1.TeardownBudgetSpec) {
-		return func(s *v1beta1.TeardownBudgetSpec) { hourly(1)(s); s.WaitFor = &metav1.Duration{Duration: d} }
+		return func(s *v1beta1.TeardownBudgetSpec) { hourly(1)(s); s.WaitFor = &v1beta1.Duration{Duration: d} }
 	}
 	for name, test := range map[string]struct {
 		change  func(*v1beta1.TeardownBudgetSpec)

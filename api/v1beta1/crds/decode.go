@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,8 +35,8 @@ func Decode(document []byte, into metav1.Object) error {
 	return nil
 }
 
-// errDuration ends the error for a duration that Go cannot parse. Unlike flags, the API has no days and weeks.
-var errDuration = errors.New("use the units h, m and s, such as 24h for a day")
+// errDuration ends the error for a duration that the API server would refuse.
+var errDuration = errors.New("write a duration such as 90s, 30m, 12h or 1d12h")
 
 // wrongDuration returns an error with the field of an invalid duration, which the error of the decoder lacks; else nil.
 func wrongDuration(document []byte) error {
@@ -54,13 +53,6 @@ func wrongDuration(document []byte) error {
 		return err
 	}
 	return nil
-}
-
-// isDuration reports whether a schema is that of a duration. Each has a rule, so that the API server parses it.
-func isDuration(schema apiextensionsv1.JSONSchemaProps) bool {
-	return slices.ContainsFunc(schema.XValidations, func(r apiextensionsv1.ValidationRule) bool {
-		return strings.Contains(r.Rule, "duration(self)")
-	})
 }
 
 var planSchema = sync.OnceValues(func() (*apiextensionsv1.JSONSchemaProps, error) { return SpecOf("RecoveryPlan") })
@@ -94,7 +86,7 @@ func checkValues(at string, value any, schema apiextensionsv1.JSONSchemaProps) e
 		if !freeText && Credentials.MatchString(value) {
 			return fmt.Errorf("%s must not contain credentials. Put them into a Secret and set secretRef", at)
 		}
-		if _, err := time.ParseDuration(value); err != nil && isDuration(schema) {
+		if schema.Format == "duration" && !regexp.MustCompile(schema.Pattern).MatchString(value) {
 			return fmt.Errorf("%s is %.40q; %w", at, value, errDuration)
 		}
 		var allowed []string

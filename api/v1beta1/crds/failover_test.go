@@ -4,8 +4,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -42,7 +40,7 @@ func TestFailoverOfPlanValidation(t *testing.T) {
 		"switch by https with a Secret": {v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{Name: "dns", URL: "https://dns", SecretRef: secret}}}, false},
 		"switch with a password":        {v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{Name: "dns", URL: "https://a:b@dns"}}}, true},
 		"two lines":                     {v1beta1.PlanFailover{Fence: v1beta1.FencePolicy{Method: v1beta1.FenceHook, Hook: hook("https://a\nb")}}, true},
-		"too long a hook":               {v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{Name: "dns", URL: "https://dns", Timeout: metav1.Duration{Duration: 2 * time.Hour}}}}, true},
+		"too long a hook":               {v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{Name: "dns", URL: "https://dns", Timeout: v1beta1.Duration{Duration: 2 * time.Hour}}}}, true},
 		"switch hooks":                  {v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{Name: "dns", URL: good.URL}, {Name: "lb", URL: good.URL}}}, false},
 		"a directory":                   {v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{Name: "dns", Apply: "dns"}}}, false},
 		"a directory and a hook":        {v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{Name: "dns", URL: good.URL, Apply: "dns"}}}, true},
@@ -68,7 +66,7 @@ func TestRecoveryPointValidation(t *testing.T) {
 	for age, no := range map[time.Duration]bool{0: true, -time.Hour: true, time.Second: false, 8760 * time.Hour: false, 8761 * time.Hour: true} {
 		spec := v1beta1.RecoveryPlanSpec{
 			Source: v1beta1.GitSource{URL: "https://git.example.com/a.git"}, Cluster: v1beta1.ClusterTemplate{Name: "dev", Path: "capi"},
-			State: []v1beta1.StatePath{{Path: "state"}}, Objective: v1beta1.Objective{LostWrites: &metav1.Duration{Duration: age}},
+			State: []v1beta1.StatePath{{Path: "state"}}, Objective: v1beta1.Objective{LostWrites: &v1beta1.Duration{Duration: age}},
 			Data: &v1beta1.DataPolicy{},
 		}
 		if errs := refused(spec); (len(errs) > 0) != no {

@@ -81,10 +81,12 @@ spec:
                 description: |-
                   Cooldown is the minimum time between two runs of the policy. After a run that was withdrawn
                   before it changed anything, it is at most five minutes.
+                format: duration
+                pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                 type: string
                 x-kubernetes-validations:
-                - message: must be at least 0s and at most 168h
-                  rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
+                - message: must be at least 0s and at most 7d
+                  rule: self >= duration('0s') && self <= duration('168h')
               maxAttempts:
                 default: 2
                 description: MaxAttempts is the maximum number of runs for one outage.
@@ -149,11 +151,12 @@ spec:
                   for:
                     default: 12s
                     description: For is how long the signals must fail without interruption.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
                     - message: must be at least 1s and at most 24h
-                      rule: duration(self) >= duration('1s') && duration(self) <=
-                        duration('24h')
+                      rule: self >= duration('1s') && self <= duration('24h')
                   quorum:
                     description: Quorum is how many signals must fail at the same
                       time. The default is all of them.
@@ -165,11 +168,12 @@ spec:
                     default: 30s
                     description: RecoverFor is how long fewer signals must fail before
                       the outage is over.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
                     - message: must be at least 1s and at most 24h
-                      rule: duration(self) >= duration('1s') && duration(self) <=
-                        duration('24h')
+                      rule: self >= duration('1s') && self <= duration('24h')
                   signals:
                     description: Signals are the health checks. The default is one
                       check of the API server.
@@ -230,11 +234,12 @@ spec:
                           default: 1.5s
                           description: Interval between two checks of the API server
                             or the URL.
+                          format: duration
+                          pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                           type: string
                           x-kubernetes-validations:
                           - message: must be at least 1s and at most 10m
-                            rule: duration(self) >= duration('1s') && duration(self)
-                              <= duration('10m')
+                            rule: self >= duration('1s') && self <= duration('10m')
                         name:
                           description: Name of the signal, for status and reports.
                           maxLength: 63
@@ -246,11 +251,12 @@ spec:
                             UnreachableAfter is how long the server must not answer before the signal fails. If it
                             refuses connections or reports that it is not ready, the signal fails at once. No answer can
                             also mean a slow server or a network problem.
+                          format: duration
+                          pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                           type: string
                           x-kubernetes-validations:
                           - message: must be at least 1s and at most 24h
-                            rule: duration(self) >= duration('1s') && duration(self)
-                              <= duration('24h')
+                            rule: self >= duration('1s') && self <= duration('24h')
                       required:
                       - name
                       type: object
@@ -271,8 +277,7 @@ spec:
                 - message: the interval of a signal must not be longer than for, because
                     the signal must fail more than once in that time
                   rule: '!has(self.signals) || !has(self.__for__) || self.signals.all(s,
-                    has(s.condition) || !has(s.interval) || duration(s.interval) <=
-                    duration(self.__for__))'
+                    has(s.condition) || !has(s.interval) || s.interval <= self.__for__)'
                 - message: quorum must be 1 without signals, because Refloat then
                     only checks the API server
                   rule: '!has(self.quorum) || has(self.signals) || self.quorum ==

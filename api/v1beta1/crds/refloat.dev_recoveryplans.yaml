@@ -236,12 +236,14 @@ spec:
                     description: |-
                       Every is the time between two checks. With 0s, Refloat checks the plan only on request:
                       refloat check --now.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be at least 1m and at most 168h, or 0s to check
+                    - message: must be at least 1m and at most 7d, or 0s to check
                         only on request
-                      rule: duration(self) == duration('0s') || (duration(self) >=
-                        duration('1m') && duration(self) <= duration('168h'))
+                      rule: self == duration('0s') || (self >= duration('1m') && self
+                        <= duration('168h'))
                   images:
                     description: |-
                       Images sets what happens if a registry does not have an image for the nodes. Block, the
@@ -256,11 +258,12 @@ spec:
                     description: |-
                       MaxDrillAge is the maximum time since the last successful rebuild or drill. If it is
                       exceeded, the check warns.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be at least 1h and at most 17520h
-                      rule: duration(self) >= duration('1h') && duration(self) <=
-                        duration('17520h')
+                    - message: must be at least 1h and at most 730d
+                      rule: self >= duration('1h') && self <= duration('17520h')
                   webhookSecretRef:
                     description: |-
                       WebhookSecretRef lets the Git server start a check after a push. The key "token" of the Secret is the
@@ -342,11 +345,12 @@ spec:
                         default: 20m
                         description: Timeout from the creation of the Cluster until
                           it is ready.
+                        format: duration
+                        pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                         type: string
                         x-kubernetes-validations:
-                        - message: must be longer than 0s and at most 168h
-                          rule: duration(self) > duration('0s') && duration(self)
-                            <= duration('168h')
+                        - message: must be longer than 0s and at most 7d
+                          rule: self > duration('0s') && self <= duration('168h')
                     type: object
                   variables:
                     additionalProperties:
@@ -385,10 +389,12 @@ spec:
                   timeout:
                     default: 1h
                     description: Timeout for the last backup, and again for the restore.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be longer than 0s and at most 168h
-                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                    - message: must be longer than 0s and at most 7d
+                      rule: self > duration('0s') && self <= duration('168h')
                 type: object
               dependencyMirrors:
                 description: |-
@@ -687,11 +693,12 @@ spec:
                           timeout:
                             description: Timeout of the request with all retries.
                               The default is 30s.
+                            format: duration
+                            pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                             type: string
                             x-kubernetes-validations:
                             - message: must be longer than 0s and at most 1h
-                              rule: duration(self) > duration('0s') && duration(self)
-                                <= duration('1h')
+                              rule: self > duration('0s') && self <= duration('1h')
                           url:
                             description: URL of the endpoint, without user and password.
                               Put credentials into the Secret.
@@ -720,11 +727,12 @@ spec:
                         description: |-
                           Timeout of the whole fence. Then the run waits until a user approves it without the fence or
                           cancels it. The default is the time that the hook, the drain and the deletion may take.
+                        format: duration
+                        pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                         type: string
                         x-kubernetes-validations:
-                        - message: must be longer than 0s and at most 168h
-                          rule: duration(self) > duration('0s') && duration(self)
-                            <= duration('168h')
+                        - message: must be longer than 0s and at most 7d
+                          rule: self > duration('0s') && self <= duration('168h')
                     type: object
                     x-kubernetes-validations:
                     - message: this method requires a hook
@@ -779,11 +787,12 @@ spec:
                         timeout:
                           description: Timeout of the request with all retries. The
                             default is 30s.
+                          format: duration
+                          pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                           type: string
                           x-kubernetes-validations:
                           - message: must be longer than 0s and at most 1h
-                            rule: duration(self) > duration('0s') && duration(self)
-                              <= duration('1h')
+                            rule: self > duration('0s') && self <= duration('1h')
                         url:
                           description: URL of an endpoint that gets a POST request.
                             It must answer 2xx.
@@ -902,11 +911,12 @@ spec:
                       description: |-
                         Timeout is how long a run tries to register the cluster. Then it continues with a warning.
                         The default is 10m. If it is set, a hook may take that long to answer, and otherwise 30s.
+                      format: duration
+                      pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                       type: string
                       x-kubernetes-validations:
                       - message: must be longer than 0s and at most 1h
-                        rule: duration(self) > duration('0s') && duration(self) <=
-                          duration('1h')
+                        rule: self > duration('0s') && self <= duration('1h')
                     type:
                       description: Type is the kind of the hub. OCM is for Open Cluster
                         Management and Red Hat ACM.
@@ -1017,19 +1027,23 @@ spec:
                       LostWrites is the recovery point objective (RPO): the longest time whose writes may be lost. It counts
                       from the restored backup until writes stopped, and needs spec.data. A run that would lose more does not
                       delete a cluster that answers. After a failure, it succeeds with the condition ObjectiveMet False.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be longer than 0s and at most 8760h
-                      rule: duration(self) > duration('0s') && duration(self) <= duration('8760h')
+                    - message: must be longer than 0s and at most 365d
+                      rule: self > duration('0s') && self <= duration('8760h')
                   recoveryTime:
                     description: |-
                       RecoveryTime is the recovery time objective (RTO). It counts from the start of the run until
                       the cluster is verified and, in a failover, until every switch hook has answered. A run that
                       takes longer still succeeds, with the condition ObjectiveMet False.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be longer than 0s and at most 168h
-                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                    - message: must be longer than 0s and at most 7d
+                      rule: self > duration('0s') && self <= duration('168h')
                 type: object
               runHistoryLimit:
                 default: 100
@@ -1122,11 +1136,12 @@ spec:
                         description: |-
                           VerifiedFor is how long verified clusters of that plan must have run the commit, in total. A
                           failure at the commit restarts the time. By default, one verification is enough.
+                        format: duration
+                        pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                         type: string
                         x-kubernetes-validations:
-                        - message: must be at least 0s and at most 2160h
-                          rule: duration(self) >= duration('0s') && duration(self)
-                            <= duration('2160h')
+                        - message: must be at least 0s and at most 90d
+                          rule: self >= duration('0s') && self <= duration('2160h')
                     required:
                     - plan
                     type: object
@@ -1306,11 +1321,12 @@ spec:
                         description: |-
                           Timeout of the drain. Then Refloat deletes the Cluster anyway, and lists the external
                           resources that are left in the status of the run.
+                        format: duration
+                        pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                         type: string
                         x-kubernetes-validations:
                         - message: must be longer than 0s and at most 24h
-                          rule: duration(self) > duration('0s') && duration(self)
-                            <= duration('24h')
+                          rule: self > duration('0s') && self <= duration('24h')
                     type: object
                   loss:
                     default: {}
@@ -1428,10 +1444,12 @@ spec:
                     default: 30m
                     description: Timeout from the deletion of the Cluster until all
                       of its objects are gone.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be longer than 0s and at most 168h
-                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                    - message: must be longer than 0s and at most 7d
+                      rule: self > duration('0s') && self <= duration('168h')
                 type: object
               verify:
                 description: Verify configures the comparison of the new cluster with
@@ -1505,11 +1523,12 @@ spec:
                         timeout:
                           description: Timeout of the check. A request is repeated
                             until then. The default is 2m.
+                          format: duration
+                          pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                           type: string
                           x-kubernetes-validations:
                           - message: must be longer than 0s and at most 1h
-                            rule: duration(self) > duration('0s') && duration(self)
-                              <= duration('1h')
+                            rule: self > duration('0s') && self <= duration('1h')
                         url:
                           description: |-
                             URL is requested by the controller. It must contain ${CLUSTER_NAME}, because otherwise a drill would
@@ -1540,11 +1559,12 @@ spec:
                     description: |-
                       StableFor is how long all objects must stay healthy before the cluster is verified. The time
                       restarts when an object becomes unhealthy. It counts towards the recovery time.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
                     - message: must be at least 0s and at most 1h
-                      rule: duration(self) >= duration('0s') && duration(self) <=
-                        duration('1h')
+                      rule: self >= duration('0s') && self <= duration('1h')
                   thorough:
                     description: |-
                       Thorough compares every object by a server-side dry run. By default, Refloat does so only
@@ -1597,10 +1617,12 @@ spec:
                     default: 10m
                     description: Timeout for one object to become ready after it is
                       applied.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be longer than 0s and at most 168h
-                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                    - message: must be longer than 0s and at most 7d
+                      rule: self > duration('0s') && self <= duration('168h')
                 type: object
             required:
             - cluster

@@ -91,10 +91,12 @@ spec:
                     description: |-
                       Keep is how long the drill keeps its copy after the result, also after a failure. Cancel the run to
                       delete the copy sooner.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be longer than 0s and at most 168h
-                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                    - message: must be longer than 0s and at most 7d
+                      rule: self > duration('0s') && self <= duration('168h')
                   rehearses:
                     description: |-
                       Rehearses names a plan whose failover to planRef the drill rehearses. The drill calls the drillURL of
@@ -279,8 +281,9 @@ spec:
                 properties:
                   authors:
                     description: |-
-                      Authors cannot approve the run. The first last changed the schedule, and the others did so before a restore
-                      of the management cluster. If the first is unknown, the list is empty and no one can approve the run.
+                      Authors cannot approve the run. The first last changed the schedule. The others did so before a restore of the
+                      management cluster, or chose the time with refloat wake --for. If the first is unknown, the list is empty and no one
+                      can approve the run.
                     items:
                       maxLength: 1024
                       type: string
@@ -382,9 +385,9 @@ spec:
               rule: '(has(self.drill) && has(self.drill.rehearses) && has(self.drill.rehearses.name)
                 ? self.drill.rehearses.name : "") == (has(oldSelf.drill) && has(oldSelf.drill.rehearses)
                 && has(oldSelf.drill.rehearses.name) ? oldSelf.drill.rehearses.name
-                : "") && duration(has(self.drill) && has(self.drill.keep) ? self.drill.keep
-                : ''0s'') == duration(has(oldSelf.drill) && has(oldSelf.drill.keep)
-                ? oldSelf.drill.keep : ''0s'')'
+                : "") && (has(self.drill) && has(self.drill.keep) ? self.drill.keep
+                : duration(''0s'')) == (has(oldSelf.drill) && has(oldSelf.drill.keep)
+                ? oldSelf.drill.keep : duration(''0s''))'
             - message: only spec.cancel of a run can change; create another run
               rule: has(self.failover) == has(oldSelf.failover) && (!has(self.failover)
                 || self.failover == oldSelf.failover)

@@ -186,10 +186,12 @@ spec:
                 type: object
               jitter:
                 description: Jitter spreads the runs of several plans over this time.
+                format: duration
+                pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                 type: string
                 x-kubernetes-validations:
                 - message: must be between 0s and 6h
-                  rule: duration(self) >= duration('0s') && duration(self) <= duration('6h')
+                  rule: self >= duration('0s') && self <= duration('6h')
               planRef:
                 description: PlanRef names one plan in the namespace of the schedule.
                   Use either planRef or planSelector.
@@ -308,19 +310,22 @@ spec:
                     description: |-
                       Expected is the duration of a rebuild, used until Refloat has measured one. The default is
                       the recovery time objective of the plan, or 30 minutes without one.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
                     - message: must be longer than 0s and at most 24h
-                      rule: duration(self) > duration('0s') && duration(self) <= duration('24h')
+                      rule: self > duration('0s') && self <= duration('24h')
                   margin:
                     default: 5m
                     description: Margin is added to the expected duration if readyBy
                       is set.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
                     - message: must be between 0s and 12h
-                      rule: duration(self) >= duration('0s') && duration(self) <=
-                        duration('12h')
+                      rule: self >= duration('0s') && self <= duration('12h')
                   readyBy:
                     description: |-
                       ReadyBy is when the cluster must be ready. Refloat starts earlier by the margin and by the
@@ -382,10 +387,12 @@ spec:
                   StartingDeadline is how late a run that deletes a running cluster may start, for example after the
                   controller was down. A hold or use of the cluster extends it. It does not apply to a rebuild
                   of a cluster that is down or broken, which can start until the next teardown is due.
+                format: duration
+                pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                 type: string
                 x-kubernetes-validations:
                 - message: must be between 1m and 12h
-                  rule: duration(self) >= duration('1m') && duration(self) <= duration('12h')
+                  rule: self >= duration('1m') && self <= duration('12h')
               suspend:
                 description: Suspend pauses the schedule. Refloat does not catch up
                   on times that pass meanwhile.
@@ -446,11 +453,12 @@ spec:
                         default: 3h
                         description: AtMost limits the total delay. Then the cluster
                           is deleted even if it is in use.
+                        format: duration
+                        pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                         type: string
                         x-kubernetes-validations:
-                        - message: must be between 1m and 168h
-                          rule: duration(self) >= duration('1m') && duration(self)
-                            <= duration('168h')
+                        - message: must be between 1m and 7d
+                          rule: self >= duration('1m') && self <= duration('168h')
                       jobs:
                         description: Jobs with running pods count as use.
                         type: boolean
@@ -462,19 +470,22 @@ spec:
                         default: 15m
                         description: Postpone is how long to wait before Refloat checks
                           again.
+                        format: duration
+                        pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                         type: string
                         x-kubernetes-validations:
                         - message: must be between 1m and 24h
-                          rule: duration(self) >= duration('1m') && duration(self)
-                            <= duration('24h')
+                          rule: self >= duration('1m') && self <= duration('24h')
                       writesWithin:
                         description: WritesWithin counts a cluster as in use if a
                           user changed an object within this time, for example with
                           kubectl.
+                        format: duration
+                        pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                         type: string
                         x-kubernetes-validations:
                         - message: must be a duration such as 30m or 24h
-                          rule: duration(self) >= duration('0s')
+                          rule: self >= duration('0s')
                     type: object
                     x-kubernetes-validations:
                     - message: set at least one of jobs, leases and writesWithin
@@ -482,23 +493,25 @@ spec:
                         || has(self.writesWithin)
                   maxSnooze:
                     default: 12h
-                    description: MaxSnooze is the maximum time for which users can
-                      delay a teardown.
+                    description: MaxSnooze is the maximum time for which snoozes and
+                      wakes delay a teardown. Other holds have no limit.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be between 0s and 168h
-                      rule: duration(self) >= duration('0s') && duration(self) <=
-                        duration('168h')
+                    - message: must be between 0s and 7d
+                      rule: self >= duration('0s') && self <= duration('168h')
                   notice:
                     default: 15m
                     description: Notice is how long before a teardown the plan gets
                       an Event, which notifiers send as TeardownNear. 0s disables
                       it.
+                    format: duration
+                    pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                     type: string
                     x-kubernetes-validations:
                     - message: must be between 0s and 24h
-                      rule: duration(self) >= duration('0s') && duration(self) <=
-                        duration('24h')
+                      rule: self >= duration('0s') && self <= duration('24h')
                 required:
                 - cron
                 type: object

@@ -140,10 +140,12 @@ spec:
                 description: |-
                   WaitFor is how long a run waits for a slot before it fails. With 0s it fails immediately. A run that has
                   begun to drain its cluster does not wait.
+                format: duration
+                pattern: ^(0|(\d{1,3}w)?(\d{1,4}d)?(\d{1,4}h)?(\d{1,4}m)?(\d{1,4}s)?|-?(\d{1,6}(\.\d+)?h)?(\d{1,7}(\.\d+)?m)?(\d{1,9}(\.\d+)?s)?(\d{1,9}(\.\d+)?[muµn]s)?)$
                 type: string
                 x-kubernetes-validations:
-                - message: must be at least 0s and at most 168h
-                  rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
+                - message: must be at least 0s and at most 7d
+                  rule: self >= duration('0s') && self <= duration('168h')
             required:
             - planSelector
             type: object

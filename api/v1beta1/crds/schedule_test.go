@@ -20,7 +20,7 @@ func TestScheduleValidation(t *testing.T) {
 		return func(s *v1beta1.RecoveryScheduleSpec) { s.Teardown.Cron = v1beta1.CronExpression(cron) }
 	}
 	deadline := func(d time.Duration) func(*v1beta1.RecoveryScheduleSpec) {
-		return func(s *v1beta1.RecoveryScheduleSpec) { s.StartingDeadline = &metav1.Duration{Duration: d} }
+		return func(s *v1beta1.RecoveryScheduleSpec) { s.StartingDeadline = &v1beta1.Duration{Duration: d} }
 	}
 	for name, test := range map[string]struct {
 		change func(*v1beta1.RecoveryScheduleSpec)

@@ -20,14 +20,14 @@ import (
 // TestOwnChecks runs the checks of a plan twice, as a restarted controller does.
 func TestOwnChecks(t *testing.T) {
 	t.Parallel()
-	objects, namespace, long := healthObjects(t, "checks.yaml"), namespaceOf(t), metav1.Duration{Duration: waitTimeout}
+	objects, namespace, long := healthObjects(t, "checks.yaml"), namespaceOf(t), v1beta1.Duration{Duration: waitTimeout}
 	graph, err := order.Build(objects, order.Options{})
 	must(t, err)
 	_, err = apply.Run(t.Context(), graph, apply.Options{Config: shared.Config, Timeout: waitTimeout})
 	must(t, err)
 	all := []v1beta1.Check{
 		{Name: "front", Namespace: namespace, Service: &v1beta1.ServiceCheck{Name: "web", Port: 80}, Timeout: long},
-		{Name: "page", Namespace: namespace, Service: &v1beta1.ServiceCheck{Name: "web", Port: 80, Path: "/absent"}, Timeout: metav1.Duration{Duration: 3 * time.Second}},
+		{Name: "page", Namespace: namespace, Service: &v1beta1.ServiceCheck{Name: "web", Port: 80, Path: "/absent"}, Timeout: v1beta1.Duration{Duration: 3 * time.Second}},
 		{Name: "good", Namespace: namespace, CronJob: "good", Timeout: long},
 		{Name: "bad", Namespace: namespace, CronJob: "bad", Timeout: long},
 	}

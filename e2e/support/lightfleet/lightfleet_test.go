@@ -210,7 +210,7 @@ func (w *world) tearDownUnderOneBudget() {
 	w.t.Helper()
 	budget := &v1beta1.TeardownBudget{
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "all"},
-		Spec:       v1beta1.TeardownBudgetSpec{MaxPerHour: new(int32(1)), WaitFor: &metav1.Duration{Duration: 2 * time.Hour}},
+		Spec:       v1beta1.TeardownBudgetSpec{MaxPerHour: new(int32(1)), WaitFor: &v1beta1.Duration{Duration: 2 * time.Hour}},
 	}
 	w.must(w.Client.Create(w.ctx, budget))
 	w.requestAll("down", v1beta1.OperationTeardown)

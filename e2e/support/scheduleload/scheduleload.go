@@ -107,7 +107,7 @@ func Schedule(name string, cron v1beta1.CronExpression) *v1beta1.RecoverySchedul
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
 		Spec: v1beta1.RecoveryScheduleSpec{
 			PlanRef: &v1beta1.PlanReference{Name: name}, TimeZone: "UTC",
-			Teardown: &v1beta1.TeardownTimes{Cron: cron, Notice: &metav1.Duration{}},
+			Teardown: &v1beta1.TeardownTimes{Cron: cron, Notice: &v1beta1.Duration{}},
 		},
 	}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 func every(d time.Duration) func(*v1beta1.RecoveryPlan) {
-	return func(p *v1beta1.RecoveryPlan) { p.Spec.Check.Every = &metav1.Duration{Duration: d} }
+	return func(p *v1beta1.RecoveryPlan) { p.Spec.Check.Every = &v1beta1.Duration{Duration: d} }
 }
 
 func planAt(change ...func(*v1beta1.RecoveryPlan)) *v1beta1.RecoveryPlan {

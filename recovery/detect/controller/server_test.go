@@ -109,7 +109,7 @@ func refuseInvalidPolicies(t *testing.T, w *world) {
 		"a signal of no kind":    {signal(v1beta1.Signal{}), "set exactly one"},
 		"a signal of two kinds":  {signal(twoKinds), "set exactly one"},
 		"credentials in the URL": {signal(v1beta1.Signal{HTTP: &v1beta1.HTTPSignal{URL: "https://a:b@c"}}), "without credentials"},
-		"dead within no time":    {func(s *spec) { s.Unhealthy.For = &metav1.Duration{} }, "at least 1s"},
+		"dead within no time":    {func(s *spec) { s.Unhealthy.For = &v1beta1.Duration{} }, "at least 1s"},
 		"an unknown mode":        {func(s *spec) { s.Mode = "Maybe" }, "spec.mode"},
 	} {
 		bad := &v1beta1.FailoverPolicy{ObjectMeta: w.named("bad"), Spec: spec{PlanRef: v1beta1.PlanReference{Name: "prod"}}}

@@ -125,7 +125,7 @@ func (w *world) policy(name string, change func(*v1beta1.FailoverPolicySpec)) *v
 	p := &v1beta1.FailoverPolicy{ObjectMeta: w.named(name), Spec: v1beta1.FailoverPolicySpec{
 		PlanRef:   v1beta1.PlanReference{Name: name},
 		Unhealthy: v1beta1.UnhealthyRule{For: seconds(1), RecoverFor: seconds(1), Signals: []v1beta1.Signal{signal}},
-		Cooldown:  &metav1.Duration{},
+		Cooldown:  &v1beta1.Duration{},
 	}}
 	if change != nil {
 		change(&p.Spec)
@@ -149,8 +149,8 @@ func failOverTo(plan string) func(*v1beta1.FailoverPolicySpec) {
 	}
 }
 
-func seconds(n int) *metav1.Duration {
-	return &metav1.Duration{Duration: time.Duration(n) * time.Second}
+func seconds(n int) *v1beta1.Duration {
+	return &v1beta1.Duration{Duration: time.Duration(n) * time.Second}
 }
 
 // edit reads an object, calls change and writes the spec.

@@ -63,7 +63,7 @@ func TestFind(t *testing.T) {
 		}
 	}
 	jobs, leases := v1beta1.InUsePolicy{Jobs: true}, v1beta1.InUsePolicy{Leases: true}
-	writes := v1beta1.InUsePolicy{WritesWithin: &metav1.Duration{Duration: 30 * time.Minute}}
+	writes := v1beta1.InUsePolicy{WritesWithin: &v1beta1.Duration{Duration: 30 * time.Minute}}
 	now := time.Now()
 	for _, policy := range []v1beta1.InUsePolicy{jobs, leases, writes} {
 		wants(policy, now, "")
@@ -183,7 +183,7 @@ func (e endless) List(_ context.Context, o metav1.ListOptions) (*metav1.PartialO
 func TestBound(t *testing.T) {
 	read := 0
 	cluster := inuse.Cluster{Metadata: endless{read: &read}}
-	use, err := inuse.Find(t.Context(), cluster, v1beta1.InUsePolicy{WritesWithin: &metav1.Duration{Duration: time.Hour}}, time.Now())
+	use, err := inuse.Find(t.Context(), cluster, v1beta1.InUsePolicy{WritesWithin: &v1beta1.Duration{Duration: time.Hour}}, time.Now())
 	if use != "" || err == nil || read != inuse.MaxObjects {
 		t.Errorf("%q, %v after %d objects", use, err, read)
 	}

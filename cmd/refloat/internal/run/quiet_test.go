@@ -90,7 +90,7 @@ func TestTheAnswerFitsInALine(t *testing.T) {
 	late := succeededAfter(v1beta1.OperationFailover, "Preflight")
 	late.Status.RecoveredAt, late.Status.DownSince = atp(95*time.Minute), atp(-time.Hour)
 	late.Status.Pinned = &v1beta1.PinnedInputs{}
-	late.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: 90 * time.Minute}
+	late.Status.Pinned.Plan.Objective.RecoveryTime = &v1beta1.Duration{Duration: 90 * time.Minute}
 	late.Status.Conditions = append(late.Status.Conditions, metav1.Condition{Type: v1beta1.ConditionObjectiveMet, Status: "False"})
 	failed := succeededAfter(v1beta1.OperationRebuild, "Preflight")
 	failed.Status.Conditions[0].Status, failed.Status.Conditions[0].Message = "False", strings.Repeat("a long reason ", 20)

@@ -78,9 +78,9 @@ func wantShown(t *testing.T, shown map[string]string, forms string, parts ...str
 }
 
 func TestOldDataIsNoSlowRecovery(t *testing.T) {
-	minute, hour := &metav1.Duration{Duration: time.Minute}, &metav1.Duration{Duration: time.Hour}
-	for _, recoveryTime := range []*metav1.Duration{nil, hour} {
-		shown := shownRun(t, v1beta1.Objective{LostWrites: minute, RecoveryTime: recoveryTime}, dataThatLost(hour))
+	minute, hour := &v1beta1.Duration{Duration: time.Minute}, &v1beta1.Duration{Duration: time.Hour}
+	for _, recoveryTime := range []*v1beta1.Duration{nil, hour} {
+		shown := shownRun(t, v1beta1.Objective{LostWrites: minute, RecoveryTime: recoveryTime}, dataThatLost(&metav1.Duration{Duration: time.Hour}))
 		wantShown(t, shown, "text json html markdown junit", "contents not checked", "daily-7", "2026-03-01", "shop/files", "shop/count", "120", "121", "!handles", "!ObjectiveMissed")
 		wantShown(t, shown, "json html markdown junit", "DataTooOld")
 		wantShown(t, shown, "text", "lost writes 1h (objective 1m: missed)", "!1h: missed", "!restored no data")

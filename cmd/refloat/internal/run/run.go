@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -279,7 +278,7 @@ func (o *runOptions) spec(op Operation) v1beta1.RecoveryRunSpec {
 		spec.Expect.State = v1beta1.ExpectUnreachable
 	}
 	if o.keep > 0 {
-		spec.Drill.Keep = &metav1.Duration{Duration: o.keep}
+		spec.Drill.Keep = &v1beta1.Duration{Duration: o.keep}
 	}
 	if op.customize != nil {
 		op.customize(&spec)
