@@ -54,7 +54,7 @@ func (u *users) developerRuns() {
 			PlanRef: v1beta1.PlanReference{Name: plan}, Operation: operation, RequestedBy: "dana", Expect: v1beta1.Expectation{Cluster: plan},
 		}}
 	}
-	const other, only = "dana is not a refloat-developer for plan prod", "the role refloat-operator"
+	const other, only = "dana cannot wake, sleep or snooze plan prod", "the role refloat-operator"
 	sleep, last := of("dev", "sleep", v1beta1.OperationTeardown), of("dev", "wake", v1beta1.OperationRebuild)
 	sleep.Spec.Expect.ClusterUID, last.Spec.Point = "uid", &v1beta1.PointSelector{}
 	u.tries("dana", of("dev", "wake", v1beta1.OperationRebuild), "")
@@ -97,8 +97,10 @@ func (u *users) developerHolds() {
 	}
 	u.tries("dana", of("dana", "dev", "snooze"), "")
 	u.tries("dana", of("dana", "dev", "wake"), "")
-	u.tries("dana", of("dana", "prod", "snooze"), "dana is not a refloat-developer for plan prod")
-	u.tries("dana", of("dana", "prod", "wake"), "dana is not a refloat-developer for plan prod")
+	u.tries("dana", of("dana", "dev", "sleep"), "")
+	u.tries("dana", of("dana", "prod", "sleep"), "dana cannot wake, sleep or snooze plan prod")
+	u.tries("dana", of("dana", "prod", "snooze"), "dana cannot wake, sleep or snooze plan prod")
+	u.tries("dana", of("dana", "prod", "wake"), "dana cannot wake, sleep or snooze plan prod")
 	for _, change := range []func(*hold){
 		func(h *hold) { h.Spec.PlanRef = nil },
 		func(h *hold) { h.Spec.Cluster = "prod" },

@@ -84,6 +84,9 @@ type Hold struct {
 	Snooze bool
 	// Wake is true for a hold of refloat wake --for. It only stops teardowns, and its end is a time for one.
 	Wake bool
+	// Sleep is true for a hold of refloat sleep --for. It protects nothing: it only delays the schedule's rebuild of a
+	// cluster that is down, and its end is a time for one.
+	Sleep bool
 }
 
 // String names the hold and its reason.
@@ -252,7 +255,7 @@ func (d *decider) act(due Due) {
 	case d.withdrawOutdated(due):
 	case d.seen.Busy != nil && (d.requested(due) || !d.late(due)):
 		d.decideWhileBusy(due)
-	case d.table.satisfied(due, d.seen.State):
+	case d.satisfied(due):
 		d.Handled[due.Operation] = due.result(v1beta1.OutcomeUnchanged, "the cluster was already "+strings.ToLower(string(d.seen.State)))
 	case d.mustKeep(due):
 		d.Handled[due.Operation] = due.result(v1beta1.OutcomeSkipped, "the cluster exists, and rebuild.replace is not set")
@@ -328,20 +331,24 @@ func (d *decider) withdrawOutdated(due Due) bool {
 	return false
 }
 
-func (t *Timetable) satisfied(due Due, state State) bool {
-	if due.Operation == v1beta1.DirectionTeardown {
-		return state == Down
+func (d *decider) satisfied(due Due) bool {
+	o := &d.seen
+	switch {
+	case due.Operation == v1beta1.DirectionTeardown:
+		return o.State == Down
+	case due.Asked && !o.gaveWay(due, o.Rebuild): // the end of a sleep replaces only what its own attempt has left
+		return o.State != Down
 	}
-	return state == Up && t.wakes
+	return o.State == Up && d.table.wakes
 }
 
 // again sets when the decision can change without an event.
 func (d *decider) again() {
 	o := &d.seen
-	if next, ok := d.table.Next(o.Now, o.Pace); ok {
+	if next, ok := d.table.NextDue(v1beta1.DirectionRebuild, o.Now, *o); ok {
 		d.sooner(next.Start)
 	}
-	if next, ok := d.table.TeardownAfter(o.Now, *o); ok {
+	if next, ok := d.table.NextDue(v1beta1.DirectionTeardown, o.Now, *o); ok {
 		d.sooner(next.Start)
 	}
 	if d.table.notice == 0 {

@@ -26,7 +26,9 @@ type Due struct {
 	Shift cron.Shift
 	// Skipped is why the time is skipped; empty when it is not.
 	Skipped string
-	// WokenBy is the user who chose the time as the end of a wake; empty for a time of the timetable.
+	// Asked is true for the end of a wake or sleep, and false for a time of the timetable.
+	Asked bool
+	// WokenBy is the user who chose the time as the end of a wake.
 	WokenBy string
 	// from and until are the start and the end of what skips it.
 	from, until time.Time
@@ -52,19 +54,6 @@ func (t *Timetable) offset(d *direction, p Pace) time.Duration {
 		return -(p.Expected + t.margin + p.Jitter + p.Behind)
 	}
 	return p.Jitter
-}
-
-// Next returns the first teardown or rebuild that starts after a time and is not skipped. If both
-// start at the same time, the rebuild wins.
-func (t *Timetable) Next(after time.Time, p Pace) (Due, bool) {
-	var first Due
-	found := false
-	for _, name := range []v1beta1.Direction{v1beta1.DirectionRebuild, v1beta1.DirectionTeardown} {
-		if due, ok := t.NextOf(name, after, p); ok && (!found || due.Start.Before(first.Start)) {
-			first, found = due, true
-		}
-	}
-	return first, found
 }
 
 // NextOf returns the first time of an operation that starts after the given time and is not

@@ -15,18 +15,19 @@ func (t *Timetable) NextTeardown(o Observed) (time.Time, bool) {
 	const teardown = v1beta1.DirectionTeardown
 	if p := o.Postponed; p != nil && p.Operation == teardown && p.Until.After(o.Now) {
 		at := p.Until.Time
-		if h := o.HoldAt(teardown, at); h != nil {
+		due, _ := t.lastDue(teardown, o)
+		if h := t.Limited(o, due).HoldAt(teardown, at); h != nil {
 			at = h.Until
 		}
 		return at, !at.Equal(Forever)
 	}
 	after := o.Now
 	for range maxKept {
-		due, ok := t.TeardownAfter(after, o)
+		due, ok := t.NextDue(teardown, after, o)
 		if !ok {
 			break
 		}
-		h := o.HoldAt(teardown, due.Start)
+		h := t.Limited(o, due).HoldAt(teardown, due.Start)
 		switch {
 		case h == nil:
 			return due.Start, true

@@ -42,8 +42,8 @@ func (d *decider) nextTeardown() (Due, bool) {
 		due.Start = d.goes
 		return due, !d.goes.IsZero()
 	}
-	due, ok := d.table.TeardownAfter(d.seen.Now, d.seen)
-	return due, ok && d.seen.HoldAt(due.Operation, due.Start) == nil
+	due, ok := d.table.NextDue(v1beta1.DirectionTeardown, d.seen.Now, d.seen)
+	return due, ok && d.table.Limited(d.seen, due).HoldAt(due.Operation, due.Start) == nil
 }
 
 func (t *Timetable) minute(at time.Time) string { return cron.NominalOf(at.In(t.zone)).String() }

@@ -31,9 +31,10 @@ func HoldOf(h *v1beta1.Hold) Hold {
 	}
 	if h.Spec.PlanRef == nil { // it may be in the controller's namespace
 		hold.Name = h.Namespace + "/" + h.Name
-	} else {
+	} else if !hold.Automatic && h.Spec.Until != nil { // a hold that an operator has widened is an ordinary one
 		hold.Snooze = h.GenerateName == SnoozePrefix(h.Spec.PlanRef.Name)
 		hold.Wake = h.GenerateName == WakePrefix(h.Spec.PlanRef.Name)
+		hold.Sleep = h.GenerateName == SleepPrefix(h.Spec.PlanRef.Name)
 	}
 	if h.Spec.From != nil {
 		hold.From = h.Spec.From.Time

@@ -25,6 +25,7 @@ type Timetable struct {
 	excepts    []v1beta1.Direction
 	deadline   time.Duration // for runs that delete a running cluster
 	notice     time.Duration
+	maxSnooze  time.Duration
 	inUse      *v1beta1.InUsePolicy
 	expected   time.Duration // of a rebuild if none was measured; 0 if not set
 	margin     time.Duration
@@ -62,7 +63,8 @@ func Compile(spec *v1beta1.RecoveryScheduleSpec, exceptions Exceptions) (*Timeta
 	}
 	t := &Timetable{
 		zone: zone, directions: map[v1beta1.Direction]*direction{}, exceptions: exceptions,
-		deadline: orDefault(spec.StartingDeadline, defaultDeadline), wakes: spec.Rebuild == nil || !spec.Rebuild.Replace,
+		maxSnooze: MaxSnooze(spec),
+		deadline:  orDefault(spec.StartingDeadline, defaultDeadline), wakes: spec.Rebuild == nil || !spec.Rebuild.Replace,
 	}
 	if spec.Calendar != nil {
 		t.excepts = spec.Calendar.Skips

@@ -69,7 +69,7 @@ func TestExpected(t *testing.T) {
 // TestRunName checks that each scheduled time has one valid name.
 func TestRunName(t *testing.T) {
 	table := compiled(t, office(), nil)
-	due, ok := table.Next(at(t, "2026-11-30 12:00"), Pace{})
+	due, ok := table.NextOf(v1beta1.DirectionTeardown, at(t, "2026-11-30 12:00"), Pace{})
 	if !ok {
 		t.Fatal("nothing is due")
 	}

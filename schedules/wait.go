@@ -10,6 +10,9 @@ import (
 // stops reports whether a hold stops an operation. Most holds only prevent the deletion of a
 // cluster that exists.
 func (o Observed) stops(h Hold, operation v1beta1.Direction) bool {
+	if h.Sleep {
+		return operation == v1beta1.DirectionRebuild && o.State == Down
+	}
 	if h.Automatic || operation == v1beta1.DirectionTeardown {
 		return true
 	}
@@ -29,6 +32,22 @@ func (o Observed) HoldAt(operation v1beta1.Direction, at time.Time) *Hold {
 	}
 }
 
+// Limited returns what is observed, as it counts for one time: snoozes and wakes end at most maxSnooze after a teardown of
+// the timetable. The end of a wake has no such limit, or one user's wake could cut the snooze of another short.
+func (t *Timetable) Limited(o Observed, due Due) Observed {
+	if due.Operation != v1beta1.DirectionTeardown || due.Asked {
+		return o
+	}
+	latest := due.Start.Add(t.maxSnooze)
+	o.Holds = slices.Clone(o.Holds)
+	for i, h := range o.Holds {
+		if h.Delays() && h.Until.After(latest) {
+			o.Holds[i].Until = latest
+		}
+	}
+	return o
+}
+
 // CanWait reports whether a run is still started after a wait until a given time. Otherwise its time is skipped.
 func (t *Timetable) CanWait(o Observed, due Due, until time.Time) bool {
 	if due.Operation == v1beta1.DirectionDrill {
@@ -45,13 +64,13 @@ func (t *Timetable) CanWait(o Observed, due Due, until time.Time) bool {
 
 // held postpones a time because of a hold, or skips it if it cannot wait until the hold ends.
 func (d *decider) held(due Due) bool {
-	o := &d.seen
+	o := d.table.Limited(d.seen, due)
 	hold := o.HoldAt(due.Operation, o.Now)
 	if hold == nil {
 		return false
 	}
 	reason := v1beta1.ReasonHeld
-	if hold.Snooze || hold.Wake {
+	if hold.Delays() {
 		reason = v1beta1.ReasonSnoozed
 	}
 	switch {
@@ -145,7 +164,7 @@ func (d *decider) late(due Due) bool {
 
 // waited returns until when a time had to wait, according to the record and to consecutive holds.
 func (d *decider) waited(due Due) time.Time {
-	o := &d.seen
+	o := d.table.Limited(d.seen, due)
 	base := due.Start
 	if p := o.Postponed; p != nil && p.Operation == due.Operation && p.Nominal == due.Nominal.String() && p.Until.After(base) {
 		base = p.Until.Time

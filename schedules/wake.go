@@ -13,10 +13,13 @@ import (
 // WakePrefix returns the generateName of the holds that keep a woken cluster up for a while.
 func WakePrefix(plan string) string { return plan + "-wake-" }
 
+// SleepPrefix returns the generateName of the holds that keep a cluster down for a while.
+func SleepPrefix(plan string) string { return plan + "-sleep-" }
+
 // IsSleep reports whether a run is a teardown that a user requested ahead of a schedule. The name tells, because it cannot
 // be changed. The policy refloat-run-requester gives developers no other name for a teardown.
 func IsSleep(run *v1beta1.RecoveryRun) bool {
-	return run.IsTeardown() && strings.HasPrefix(run.Name, run.Spec.PlanRef.Name+"-sleep-")
+	return run.IsTeardown() && strings.HasPrefix(run.Name, SleepPrefix(run.Spec.PlanRef.Name))
 }
 
 // TearsDown reports whether a schedule deletes the cluster of a plan at its times.
@@ -28,39 +31,78 @@ func TearsDown(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan) bool {
 	return err == nil && active && s.Spec.Teardown != nil && selects(plan)
 }
 
-// wakeEnds returns the additional teardowns of a woken cluster: one for each wake that ends while the timetable wants
-// the cluster down.
-func (t *Timetable) wakeEnds(o Observed) (ends []Due) {
+// Delays reports whether a hold is a snooze or a wake, for which maxSnooze is the limit.
+func (h Hold) Delays() bool { return h.Snooze || h.Wake }
+
+// Stops reports whether a hold that is in force, and is not one for automatic runs, protects a cluster from a run.
+func (h Hold) Stops(run *v1beta1.RecoveryRun) bool {
+	switch {
+	case h.Sleep:
+		return false
+	case h.Delays() && IsSleep(run): // a user who asks for sleep no longer wants their earlier snoozes
+		own := h.Author != "" && h.Author == run.Spec.RequestedBy
+		return !own || h.Created.After(run.CreationTimestamp.Time)
+	}
+	return !h.Wake || run.IsTeardown() // a wake that fails must be able to fall back
+}
+
+// ends returns the additional times of an operation: a teardown at the end of a wake, and a rebuild at the end of a
+// sleep. Each counts only if the timetable wants that state then.
+func (t *Timetable) ends(name v1beta1.Direction, o Observed) (ends []Due) {
 	down := t.directions[v1beta1.DirectionTeardown]
 	for _, h := range o.Holds {
-		if down == nil || !h.Wake || h.Until.Equal(Forever) {
+		if down == nil || !h.Wake && !h.Sleep {
 			continue
 		}
-		due := t.due(down, cron.Tick{At: h.Until, Nominal: cron.NominalOf(h.Until.In(t.zone))}, o.Pace)
-		due.WokenBy = h.Author
-		if wanted, _ := t.Holding(due.Start, time.Time{}, o.Pace); wanted == v1beta1.DirectionTeardown && due.Skipped == "" {
+		tick := cron.Tick{At: h.Until, Nominal: cron.NominalOf(h.Until.In(t.zone))}
+		due := Due{Operation: v1beta1.DirectionRebuild, Nominal: tick.Nominal, Tick: tick.At, Start: tick.At}
+		if h.Wake {
+			due = t.due(down, tick, o.Pace)
+			due.WokenBy = h.Author
+		}
+		due.Asked = true
+		if wanted, _ := t.Holding(due.Start, time.Time{}, o.Pace); wanted == name && due.Operation == name && due.Skipped == "" {
 			ends = append(ends, due)
 		}
 	}
 	return ends
 }
 
-// lastDue returns the latest time of an operation that has come. The end of a wake counts as a time for a teardown.
+// lastDue returns the latest time of an operation that has come. The end of a wake or sleep counts if the last time of
+// the timetable was over by then. Otherwise, a chain of wakes would put off a teardown without a limit.
 func (t *Timetable) lastDue(name v1beta1.Direction, o Observed) (Due, bool) {
 	last, ok := t.LastOf(name, o.Since, o.Now, o.Pace)
-	for _, end := range t.wakeEnds(o) {
-		passed := end.Start.After(o.Since) && !end.Start.After(o.Now)
-		if end.Operation == name && passed && end.Start.After(last.Start) {
-			last, ok = end, true
+	after := o.Since
+	if ok {
+		after = o.over(last)
+	}
+	for _, end := range t.ends(name, o) {
+		if end.Start.After(after) && !end.Start.After(o.Now) {
+			last, after, ok = end, end.Start, true
 		}
 	}
 	return last, ok
 }
 
-// TeardownAfter returns the first teardown that is due after a time, whether or not a hold delays it. The end of a wake counts.
-func (t *Timetable) TeardownAfter(after time.Time, o Observed) (Due, bool) {
-	next, ok := t.NextOf(v1beta1.DirectionTeardown, after, o.Pace)
-	for _, end := range t.wakeEnds(o) {
+// over returns when the run for a time of the timetable ended, or that time if it had no run. It is Forever while the
+// run is still to come or to end.
+func (o Observed) over(due Due) time.Time {
+	last := o.handled(due.Operation)
+	switch {
+	case o.open(due, last):
+		return Forever
+	case last.Nominal != due.Nominal.String() || last.Outcome != v1beta1.OutcomeRequested:
+		return due.Start
+	case last.Result == "":
+		return Forever
+	}
+	return last.FinishedAt.Time
+}
+
+// NextDue is like NextOf, but the end of a wake or sleep counts too. It ignores whether a hold delays the time.
+func (t *Timetable) NextDue(name v1beta1.Direction, after time.Time, o Observed) (Due, bool) {
+	next, ok := t.NextOf(name, after, o.Pace)
+	for _, end := range t.ends(name, o) {
 		if end.Start.After(after) && (!ok || end.Start.Before(next.Start)) {
 			next, ok = end, true
 		}

@@ -115,7 +115,7 @@ func TestFlagsHaveOneMeaning(t *testing.T) {
 			}
 		})
 	}
-	if limit := 328; count > limit {
+	if limit := 329; count > limit {
 		t.Errorf("%d flags with %d names, counted for each command; the limit is %d", count, len(first), limit)
 	}
 }

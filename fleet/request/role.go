@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // developerCommands are those that the role refloat-developer is for.
@@ -28,30 +29,44 @@ func WithRole(err error, command string, defaultNamespace bool) string {
 	if !ok || !apierrors.IsForbidden(refusal) {
 		return err.Error()
 	}
-	instead := func(text string) string { return strings.Replace(err.Error(), refusal.Error(), text, 1) }
-	if _, message, ok := strings.Cut(refusal.Error(), " denied request: "); ok && strings.Contains(refusal.Error(), "Policy 'refloat-") {
-		return instead(message) // Refloat's policies name the role
+	said := refusal.Error()
+	if _, message, ok := strings.Cut(said, " denied request: "); ok && strings.Contains(said, "Policy 'refloat-") {
+		return strings.Replace(err.Error(), said, message, 1) // Refloat's policies name the role
 	}
-	found := deniedByRBAC.FindStringSubmatch(refusal.Error())
+	found := deniedByRBAC.FindStringSubmatch(said)
 	if found == nil {
 		return err.Error()
 	}
-	user, verb, resource, group, namespace := found[1], found[2], found[3], found[4], found[5]
-	where, binding := "in namespace "+namespace, "RoleBinding"
-	if namespace == "" {
+	d := denial{user: found[1], verb: found[2], resource: found[3], group: found[4], namespace: found[5]}
+	where, binding := "in namespace "+d.namespace, "RoleBinding"
+	if d.namespace == "" {
 		where, binding = "in the whole cluster", "ClusterRoleBinding"
 	}
-	roles, role := deploy.RolesThatMay(verb, group, resource), "a role with this right; Refloat has none"
-	others := slices.DeleteFunc(slices.Clone(roles), func(name string) bool { return name == deploy.Developer })
+	ask := "Ask"
+	if defaultNamespace && d.looksForPlan() {
+		ask = "The plan may be in another namespace: add -n NAMESPACE. Otherwise, ask"
+	}
+	message := strings.Replace(err.Error(), said, fmt.Sprintf("%s cannot %s %s %s", d.user, d.verb, d.resource, where), 1)
+	return fmt.Sprintf("%s. %s for a %s to %s", message, ask, binding, d.roleFor(command))
+}
+
+// denial is a request that no role of the user allows.
+type denial struct{ user, verb, resource, group, namespace string }
+
+// looksForPlan reports whether the request reads objects of Refloat in one namespace.
+func (d denial) looksForPlan() bool {
+	reads := d.verb == "get" || d.verb == "list"
+	return reads && d.namespace != "" && d.group == v1beta1.GroupVersion.Group
+}
+
+// roleFor names the least role that allows the request and is meant for the command.
+func (d denial) roleFor(command string) string {
+	roles := deploy.RolesThatMay(d.verb, d.group, d.resource)
 	if slices.Contains(developerCommands, command) && slices.Contains(roles, deploy.Developer) {
-		role = "the role " + deploy.Developer + ", and one to a Role with the verb wake on the plan"
-	} else if len(others) > 0 {
-		role = "the role " + others[0]
+		return "the role " + deploy.Developer + ", and one to a Role with the verb wake on the plan"
 	}
-	ask := ". Ask for a "
-	reads := verb == "get" || verb == "list"
-	if defaultNamespace && namespace != "" && reads && group == v1beta1.GroupVersion.Group {
-		ask = ". The plan may be in another namespace: add -n NAMESPACE. Otherwise, ask for a "
+	if others := text.Without(roles, deploy.Developer); len(others) > 0 {
+		return "the role " + others[0]
 	}
-	return instead(fmt.Sprintf("%s cannot %s %s %s", user, verb, resource, where)) + ask + binding + " to " + role
+	return "a role with this right; Refloat has none"
 }

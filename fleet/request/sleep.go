@@ -3,22 +3,18 @@ package request
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
 // Sleep starts the teardown of a cluster ahead of its schedule, and says when the cluster comes back, in the time zone of
-// now. It ends the user's own snoozes and wakes, which would refuse the run. If no schedule deletes the cluster, it returns a
-// RefusedError. The controller checks that, too.
+// now. If no schedule deletes the cluster, it returns a RefusedError. The controller checks that, too.
 func Sleep(
 	ctx context.Context, c client.Client, now time.Time, reason string, plan *v1beta1.RecoveryPlan,
 ) (run *v1beta1.RecoveryRun, message string, err error) {
@@ -26,34 +22,67 @@ func Sleep(
 	if err != nil {
 		return nil, "", err
 	}
-	nights := a.nights(plan, now)
-	if len(nights) == 0 {
-		return nil, "", RefusedError(fmt.Sprintf("plan %s cannot sleep, because no active schedule has a teardown for it. "+
-			"To delete its cluster anyway: refloat teardown %[1]s", plan.Name))
+	if message, err = a.sleeps(plan, now); err != nil {
+		return nil, "", err
 	}
 	expect, err := Expect(ctx, c, plan)
 	if err != nil {
 		return nil, "", err
 	}
-	snoozes, others := holdsOf(plan, a.holds.Items, now)
-	wakes := slices.DeleteFunc(others, func(h *v1beta1.Hold) bool { return !schedules.HoldOf(h).Wake })
-	user, _ := username.Ask(ctx, c) // without it, no hold is known to be the user's
-	for _, hold := range slices.Concat(snoozes, wakes) {
-		if user == "" || hold.Annotations[keys.AnnotationChangedBy] != user {
-			continue
-		}
-		if err := c.Delete(ctx, hold, client.Preconditions{UID: &hold.UID}); client.IgnoreNotFound(err) != nil {
-			return nil, "", fmt.Errorf("delete hold %s: %w", hold.Name, err)
-		}
-	}
-	until := "you wake it"
-	if back, ok := nights[0].table.NextOf(v1beta1.DirectionRebuild, now, nights[0].seen.Pace); ok {
-		until = text.Time(back.Tick.In(now.Location()))
-	}
-	message = fmt.Sprintf("cluster %s sleeps until %s. To start it: refloat wake %s -n %s",
-		plan.Spec.Cluster.Name, until, plan.Name, plan.Namespace)
 	run, err = Run(ctx, c, plan, "sleep", v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationTeardown, Reason: reason, Expect: expect})
 	return run, message, err
+}
+
+// sleeps says until when a cluster stays down, or returns a RefusedError if no schedule deletes it.
+func (a *agenda) sleeps(plan *v1beta1.RecoveryPlan, now time.Time) (string, error) {
+	nights := a.nights(plan, now)
+	if len(nights) == 0 {
+		return "", RefusedError(fmt.Sprintf("plan %s cannot sleep, because no active schedule has a teardown for it. "+
+			"To delete its cluster anyway: refloat teardown %[1]s", plan.Name))
+	}
+	n, after, until := nights[0], now, "you wake it"
+	n.seen.State = schedules.Down
+	if hold := n.seen.HoldAt(v1beta1.DirectionRebuild, now); hold != nil && hold.Sleep {
+		after = hold.Until.Add(-1) // its end may be the time
+	}
+	if back, ok := n.table.NextDue(v1beta1.DirectionRebuild, after, n.seen); ok {
+		until = text.Time(back.Tick.In(now.Location()))
+	}
+	return fmt.Sprintf("cluster %s sleeps until %s. To start it: refloat wake %s -n %s",
+		plan.Spec.Cluster.Name, until, plan.Name, plan.Namespace), nil
+}
+
+// KeepAsleep keeps the schedule from rebuilding a cluster until a time. Then it does, if the cluster would be up without
+// the sleep. This replaces the user's earlier times. The message and the RefusedError are those of Sleep.
+func KeepAsleep(ctx context.Context, c client.Client, now, until time.Time, reason string, plan *v1beta1.RecoveryPlan) (string, error) {
+	a, err := readAgenda(ctx, c, plan.Namespace)
+	if err != nil {
+		return "", err
+	}
+	if _, err := a.sleeps(plan, now); err != nil {
+		return "", err
+	}
+	hold := timedHold(plan, schedules.SleepPrefix(plan.Name), until, reason)
+	if err := a.hold(ctx, c, now, hold); err != nil {
+		return "", err
+	}
+	earlier := func(h schedules.Hold) bool { return h.Sleep }
+	if err := a.deleteOwn(ctx, c, plan.Name, schedules.HoldOf(hold).Author, earlier); err != nil {
+		return "", err
+	}
+	a.holds.Items = append(a.holds.Items, *hold)
+	return a.sleeps(plan, now)
+}
+
+// EndSnoozes deletes the snoozes and wakes that a sleep has overruled, which are those of its user. Call it after the run
+// has succeeded, so that they stay if it is refused.
+func EndSnoozes(ctx context.Context, c client.Client, sleep *v1beta1.RecoveryRun) error {
+	a, err := readAgenda(ctx, c, sleep.Namespace)
+	if err != nil {
+		return err
+	}
+	overruled := func(h schedules.Hold) bool { return h.Delays() && !h.Stops(sleep) }
+	return a.deleteOwn(ctx, c, sleep.Spec.PlanRef.Name, sleep.Spec.RequestedBy, overruled)
 }
 
 // KeepAwake keeps a cluster up until a time. Then its schedule deletes it, if it would be down without the wake. A cluster
@@ -87,7 +116,7 @@ func KeepAwake(ctx context.Context, c client.Client, now, until time.Time, reaso
 	if end.IsZero() {
 		message = "cluster " + plan.Spec.Cluster.Name + " stays up, because a hold has no end"
 	}
-	return message, Hold(ctx, c, hold)
+	return message, a.hold(ctx, c, now, hold)
 }
 
 // mayBeRunning is false if the cluster of a plan is known to be missing, or is being deleted or rebuilt.

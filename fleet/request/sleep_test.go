@@ -1,13 +1,18 @@
 package request
 
 import (
+	"context"
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -74,10 +79,64 @@ func TestSleepAndTimedWakeNeedATeardown(t *testing.T) {
 		c := management(t, schedule)
 		_, _, slept := Sleep(t.Context(), c, evening, "", plan)
 		_, woke := KeepAwake(t.Context(), c, evening, evening.Add(time.Hour), "woken", plan)
-		for _, err := range []error{slept, woke} {
+		_, kept := KeepAsleep(t.Context(), c, evening, evening.Add(time.Hour), "asleep", plan)
+		for _, err := range []error{slept, woke, kept} {
 			if _, refused := errors.AsType[RefusedError](err); !refused {
 				t.Errorf("%s: %v", name, err)
 			}
 		}
+	}
+}
+
+// asDana is a client whose user is dana.
+type asDana struct{ client.Client }
+
+func (c asDana) Create(ctx context.Context, o client.Object, options ...client.CreateOption) error {
+	if review, ok := o.(*unstructured.Unstructured); ok {
+		return unstructured.SetNestedField(review.Object, "dana", "status", "userInfo", "username")
+	}
+	return c.Client.Create(ctx, o, options...)
+}
+
+func holdBy(user, prefix string, until time.Time) *v1beta1.Hold {
+	hold := timedHold(planNamed("dev"), prefix, until, "busy")
+	hold.Name, hold.Annotations = prefix+user, map[string]string{keys.AnnotationChangedBy: user}
+	return hold
+}
+
+func TestSleepForReplacesTheEarlierTime(t *testing.T) {
+	plan, schedule := weekdays()
+	c, thursday := asDana{management(t, schedule)}, time.Date(2026, 12, 3, 15, 0, 0, 0, time.UTC)
+	for _, test := range []struct {
+		hours time.Duration
+		until string
+	}{{24, "Dec 4 15:00"}, {7, "Dec 4 08:00"}, {2, "Dec 3 17:00"}} {
+		got, err := KeepAsleep(t.Context(), c, thursday, thursday.Add(test.hours*time.Hour), "asleep", plan)
+		if holds := countHolds(t, c); err != nil || !strings.Contains(got, "sleeps until "+test.until) || holds != 1 {
+			t.Errorf("%q, %v, %d holds; want %s", got, err, holds, test.until)
+		}
+	}
+}
+
+func TestSnoozesEndOnlyAfterASleep(t *testing.T) {
+	plan, schedule := weekdays()
+	later := evening.Add(time.Hour)
+	c := asDana{management(t, schedule, holdBy("dana", "dev-snooze-", later), holdBy("otto", "dev-snooze-", later), holdBy("dana", "dev-", later))}
+	run, _, err := Sleep(t.Context(), c, evening, "", plan)
+	if holds := countHolds(t, c); err != nil || holds != 3 {
+		t.Fatalf("%d holds before the run: %v", holds, err)
+	}
+	if err := EndSnoozes(t.Context(), c, run); err != nil || countHolds(t, c) != 2 {
+		t.Errorf("%d holds after the run: %v", countHolds(t, c), err)
+	}
+}
+
+func TestSnoozeDeletesOwnOldHolds(t *testing.T) {
+	plan, schedule := weekdays()
+	old, recent := evening.AddDate(0, 0, -8), evening.AddDate(0, 0, -1)
+	c := asDana{management(t, schedule,
+		holdBy("dana", "dev-snooze-", old), holdBy("dana", "dev-wake-", recent), holdBy("dana", "dev-", old), holdBy("otto", "dev-snooze-", old))}
+	if _, err := Snooze(t.Context(), c, evening, evening.Add(time.Hour), "release", plan); err != nil || countHolds(t, c) != 4 {
+		t.Errorf("%d holds: %v", countHolds(t, c), err)
 	}
 }

@@ -6,13 +6,10 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
@@ -49,19 +46,11 @@ func Snooze(ctx context.Context, c client.Client, now, until time.Time, reason s
 		}
 	}
 	for i, one := range all {
-		if err := Hold(ctx, c, one.Hold); err != nil {
+		if err := a.hold(ctx, c, now, one.Hold); err != nil {
 			return all[:i], fmt.Errorf("create the hold of plan %s: %w", plans[i].Name, err)
 		}
 	}
 	return all, nil
-}
-
-// Hold creates a hold in the name of the user, who may then end it without the right to override holds.
-func Hold(ctx context.Context, c client.Client, hold *v1beta1.Hold) error {
-	if user, err := username.Ask(ctx, c); err == nil { // otherwise, admission decides
-		metav1.SetMetaDataAnnotation(&hold.ObjectMeta, keys.AnnotationChangedBy, user)
-	}
-	return c.Create(ctx, hold)
 }
 
 // snooze decides on the snooze of one plan.
@@ -75,8 +64,7 @@ func (a *agenda) snooze(plan *v1beta1.RecoveryPlan, now, until time.Time, reason
 		return Snoozed{}, RefusedError(fmt.Sprintf("too long: schedule %s can delay the teardown of plan %s by at most %s (until %s)",
 			strictest.Schedule, plan.Name, text.Duration(strictest.Limit), at(strictest.Latest())))
 	}
-	hold := &v1beta1.Hold{Namespace: plan.Namespace, GenerateName: schedules.SnoozePrefix(plan.Name)}
-	hold.Spec = v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: plan.Name}, Until: &metav1.Time{Time: until}, Reason: reason}
+	hold := timedHold(plan, schedules.SnoozePrefix(plan.Name), until, reason)
 	message := fmt.Sprintf("cluster %s is protected until %s", plan.Spec.Cluster.Name, at(until))
 	switch caveat := a.caveat(plan); {
 	case caveat != "": // no refusal, which would also leave the other plans of a selector unprotected

@@ -147,6 +147,6 @@ func (n night) teardown() (time.Time, bool) {
 	if p := n.seen.Postponed; p != nil && p.Operation == v1beta1.DirectionTeardown {
 		return p.At.Add(n.seen.Pace.Jitter), true
 	}
-	due, ok := n.table.TeardownAfter(n.seen.Now, n.seen)
+	due, ok := n.table.NextDue(v1beta1.DirectionTeardown, n.seen.Now, n.seen)
 	return due.Start, ok
 }

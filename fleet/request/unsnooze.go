@@ -37,9 +37,9 @@ func Unsnooze(ctx context.Context, c client.Client, now time.Time, plans ...*v1b
 		snoozes, others := holdsOf(plan, a.holds.Items, now)
 		var one Unsnoozed
 		for _, hold := range snoozes {
-			if err := c.Delete(ctx, hold, client.Preconditions{UID: &hold.UID}); client.IgnoreNotFound(err) != nil {
+			if err := deleteHold(ctx, c, hold); err != nil {
 				one.Message = "cluster " + plan.Spec.Cluster.Name + " is still snoozed"
-				failed = cmp.Or(failed, fmt.Errorf("delete hold %s: %w", hold.Name, err))
+				failed = cmp.Or(failed, err)
 				continue
 			}
 			one.Deleted = append(one.Deleted, hold.Name)
@@ -58,7 +58,7 @@ func holdsOf(plan *v1beta1.RecoveryPlan, holds []v1beta1.Hold, now time.Time) (s
 		case !hold.InForce(now) || !hold.Covers(plan.Namespace, names):
 		case schedules.HoldOf(hold).Snooze:
 			snoozes = append(snoozes, hold)
-		default:
+		case !schedules.HoldOf(hold).Sleep:
 			others = append(others, hold)
 		}
 	}

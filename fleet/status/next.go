@@ -102,6 +102,9 @@ func (s *schedule) rebuild(seen schedules.Observed) *Change {
 	if p := seen.Postponed; !ok || p != nil && p.Operation == rebuild {
 		start = seen.Now
 	}
+	if hold := seen.HoldAt(rebuild, seen.Now); hold != nil && hold.Sleep { // it may end before that rebuild
+		start = seen.Now
+	}
 	if hold := seen.HoldAt(rebuild, start); hold != nil {
 		free := hold.Until
 		if free.Equal(schedules.Forever) {

@@ -26,11 +26,8 @@ func SayHold(h *v1beta1.Hold, what string) string {
 
 // HeldInQueue returns the hold that keeps a run from starting; empty if none does.
 func HeldInQueue(o recovery.Observation) string {
-	if schedules.IsSleep(o.Run) { // a hold makes it fail, because the user does not expect a deletion hours later
-		return ""
-	}
 	for i := range o.Holds {
-		if h := &o.Holds[i]; h.Spec.Runs == v1beta1.HoldAutomatic && binds(h, o) {
+		if h := &o.Holds[i]; h.InForce(o.Now) && stopsAsAutomatic(h, o.Run) {
 			return "the end of a hold: " + SayHold(h, "stops automatic runs")
 		}
 	}
@@ -55,18 +52,20 @@ func HeldBy(o recovery.Observation, cluster string) *recovery.Fault {
 
 // binds reports whether a hold of the run's plan is in force and applies to the run.
 func binds(h *v1beta1.Hold, o recovery.Observation) bool {
-	if !h.InForce(o.Now) {
+	switch {
+	case !h.InForce(o.Now):
 		return false
+	case h.Spec.Runs == v1beta1.HoldAutomatic: // a sleep does no more than the schedule could
+		return stopsAsAutomatic(h, o.Run) || schedules.IsSleep(o.Run)
 	}
-	if schedules.IsSleep(o.Run) { // it does no more than the schedule could
-		return true
-	}
-	if schedules.HoldOf(h).Wake && h.Spec.Runs != v1beta1.HoldAutomatic { // a wake that fails must be able to fall back
-		return o.Run.IsTeardown()
-	}
+	return schedules.HoldOf(h).Stops(o.Run)
+}
+
+// stopsAsAutomatic reports whether a hold is for automatic runs, and the run is one.
+func stopsAsAutomatic(h *v1beta1.Hold, run *v1beta1.RecoveryRun) bool {
 	// A tool may apply a run again that created the cluster after the backup, which would create a second one.
-	reapplied := h.Labels[keys.LabelHeldByRestore] != "" && AppliedFromFile(o.Run)
-	return h.Spec.Runs != v1beta1.HoldAutomatic || recovery.IntentOf(o.Run).Automated() || reapplied
+	reapplied := h.Labels[keys.LabelHeldByRestore] != "" && AppliedFromFile(run)
+	return h.Spec.Runs == v1beta1.HoldAutomatic && (recovery.IntentOf(run).Automated() || reapplied)
 }
 
 // AppliedFromFile reports whether a tool wrote the run that creates objects again if they are missing.

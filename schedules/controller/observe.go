@@ -131,7 +131,9 @@ func (r *Reconciler) holds(ctx context.Context, plan *v1beta1.RecoveryPlan) ([]s
 		for i := range holds.Items {
 			if h := &holds.Items[i]; h.DeletionTimestamp == nil {
 				hold := schedules.HoldOf(h)
-				hold.Wake = hold.Wake && key.Name == plan.Name // the right to wake another plan must not start a teardown of this one
+				if key.Name != plan.Name { // the right to wake another plan must not start a run of this one
+					hold.Snooze, hold.Wake, hold.Sleep = false, false, false
+				}
 				found = append(found, hold)
 			}
 		}

@@ -27,6 +27,102 @@ func (w *world) wake(until string) {
 	}))
 }
 
+// timed creates a hold as a developer can with kubectl.
+func (w *world) timed(prefix, until string) {
+	w.t.Helper()
+	w.must(w.c.Create(w.t.Context(), &v1beta1.Hold{
+		Namespace: w.ns, GenerateName: prefix,
+		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time(until))), Reason: "busy"},
+	}))
+}
+
+func snoozesTwoHours(s *v1beta1.RecoveryScheduleSpec) {
+	withNotice(s)
+	s.Teardown.MaxSnooze = &v1beta1.Duration{Duration: 2 * time.Hour}
+}
+
+func TestMaxSnoozeLimitsHoldsFromKubectl(t *testing.T) {
+	for name, hold := range map[string]func(*world){
+		"long snooze": func(w *world) { w.timed(schedules.SnoozePrefix("dev"), "3 12:00") },
+		"long wake":   func(w *world) { w.wake("3 12:00") },
+		"chain of wakes": func(w *world) {
+			for _, until := range []string{"21:00", "21:59", "22:01", "23:30"} {
+				w.wake(until)
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			s := w.office(snoozesTwoHours)
+			hold(w)
+			w.at("19:00", s)
+			w.nextTeardown(s, "22:00")
+			w.at("20:00", s)
+			w.at("21:50", s)
+			w.tells("will be deleted at 22:00")
+			w.nextTeardown(s, "22:00")
+			w.runs(0)
+			w.at("22:00", s)
+			w.at("22:02", s)
+			if run := w.runs(1)[0]; run.Spec.Cancel != nil {
+				t.Errorf("the run was withdrawn: %+v", run.Spec.Cancel)
+			}
+		})
+	}
+}
+
+func TestEndOfAWakeDoesNotCutAnotherShort(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(snoozesTwoHours)
+	w.at("20:00", s)
+	w.finish()
+	w.wake("21:00")
+	w.wake("1 02:00")
+	for _, now := range []string{"21:00", "23:00", "1 01:59"} {
+		w.at(now, s)
+		w.runs(1)
+	}
+	w.at("1 02:00", s)
+	w.runs(2)
+}
+
+func TestSleepEnds(t *testing.T) {
+	for name, test := range map[string]struct{ until, still, back string }{
+		"by day":          {"16:00", "15:59", "16:00"},
+		"at night":        {"22:00", "22:00", "1 08:00"},
+		"after a morning": {"1 12:00", "1 08:00", "1 12:00"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			s := w.office(nil)
+			w.at("13:00", s)
+			w.down["dev"] = true
+			w.timed(schedules.SleepPrefix("dev"), test.until)
+			w.at(test.still, s)
+			w.runs(0)
+			w.at(test.back, s)
+			if run := w.runs(1)[0]; run.Spec.Operation != v1beta1.OperationRebuild || run.Spec.Expect.ClusterUID != "" {
+				t.Errorf("%+v", run.Spec)
+			}
+			w.finish()
+			w.at(test.back, s)
+			w.runs(1)
+		})
+	}
+}
+
+func TestSleepNeitherReplacesNorProtectsACluster(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(nil)
+	w.timed(schedules.SleepPrefix("dev"), "16:00")
+	w.timed(schedules.SleepPrefix("dev"), "23:00")
+	w.at("13:00", s)
+	w.at("16:00", s)
+	w.runs(0)
+	w.at("20:00", s)
+	w.runs(1)
+}
+
 func TestWakeEndsAtNight(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(withNotice)

@@ -113,7 +113,7 @@ func (s Schedule) transition(plan Plan, due schedules.Due, earliest time.Time, d
 	if s.Timetable.Wakes() {
 		seen.State = schedules.Down // a cluster that is up would not be rebuilt
 	}
-	if hold := seen.HoldAt(due.Operation, earliest); hold != nil {
+	if hold := s.Timetable.Limited(seen, due).HoldAt(due.Operation, earliest); hold != nil {
 		earliest, delay = hold.Until, hold.String()
 	}
 	switch {

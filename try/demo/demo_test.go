@@ -24,8 +24,12 @@ func TestShortestNight(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				due, _ := table.Next(after, schedules.Pace{Expected: rebuild})
-				return due
+				up, _ := table.NextOf(v1beta1.DirectionRebuild, after, schedules.Pace{Expected: rebuild})
+				down, _ := table.NextOf(v1beta1.DirectionTeardown, after, schedules.Pace{Expected: rebuild})
+				if down.Start.Before(up.Start) {
+					return down
+				}
+				return up
 			}
 			n.begin(now.Add(lead))
 			down := next(now)

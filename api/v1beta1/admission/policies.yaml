@@ -42,7 +42,7 @@ spec:
       messageExpression: "request.userInfo.username + ' can only start the runs of refloat wake and refloat sleep. For others, ask for a RoleBinding to the role refloat-operator in namespace ' + request.namespace"
       reason: Forbidden
     - expression: "variables.operator || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('wake').allowed()"
-      messageExpression: "request.userInfo.username + ' is not a refloat-developer for plan ' + object.spec.planRef.name + '. Ask for a RoleBinding to a Role with the verb wake on this plan in namespace ' + request.namespace"
+      messageExpression: "request.userInfo.username + ' cannot wake, sleep or snooze plan ' + object.spec.planRef.name + '. Ask for a RoleBinding to a Role with the verb wake on this plan in namespace ' + request.namespace"
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -190,16 +190,16 @@ spec:
     # A developer's hold ends within a week, stops no automatic runs and names no cluster, which could be another plan's.
     - name: snooze
       expression: >-
-        has(object.spec.planRef) && object.metadata.?generateName.orValue('') in [object.spec.planRef.name + '-snooze-', object.spec.planRef.name + '-wake-'] &&
+        has(object.spec.planRef) && ['-snooze-', '-wake-', '-sleep-'].exists(kind, object.metadata.?generateName.orValue('') == object.spec.planRef.name + kind) &&
         !has(object.metadata.labels) && !has(object.metadata.ownerReferences) && !has(object.metadata.finalizers) &&
         dyn(object.spec).all(field, field in ['planRef', 'reason', 'runs', 'until']) && object.spec.?runs.orValue('All') == 'All' &&
         has(object.spec.until) && timestamp(object.spec.until) - timestamp(object.metadata.creationTimestamp) <= duration('168h')
   validations:
     - expression: "!variables.developer || variables.snooze"
-      messageExpression: "request.userInfo.username + ' can only create the holds of refloat snooze and refloat wake, for up to 7 days. For others, ask for a RoleBinding to the role refloat-operator in namespace ' + request.namespace"
+      messageExpression: "request.userInfo.username + ' can only create the holds of refloat snooze, wake and sleep, for up to 7 days. For others, ask for a RoleBinding to the role refloat-operator in namespace ' + request.namespace"
       reason: Forbidden
     - expression: "!variables.developer || !has(object.spec.planRef) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('wake').allowed()"
-      messageExpression: "request.userInfo.username + ' is not a refloat-developer for plan ' + object.spec.planRef.name + '. Ask for a RoleBinding to a Role with the verb wake on this plan in namespace ' + request.namespace"
+      messageExpression: "request.userInfo.username + ' cannot wake, sleep or snooze plan ' + object.spec.planRef.name + '. Ask for a RoleBinding to a Role with the verb wake on this plan in namespace ' + request.namespace"
       reason: Forbidden
     - expression: "[object, oldObject].all(o, o == null || has(o.spec.planRef)) || variables.overrides"
       messageExpression: "request.userInfo.username + ' cannot create, change or delete a hold without spec.planRef: this needs the verb override on recoveryplans in namespace ' + request.namespace + '. Ask for a RoleBinding to the role refloat-administrator'"

@@ -76,6 +76,27 @@ func (r *Observer) holds(ctx context.Context, o *recovery.Observation, cluster s
 			return err
 		}
 	}
+	return r.limitSnoozes(ctx, o)
+}
+
+// limitSnoozes drops the snoozes and wakes of the run's plan once they have delayed a scheduled teardown for maxSnooze.
+// Admission cannot see that limit. If the schedule is gone, they all stay.
+func (r *Observer) limitSnoozes(ctx context.Context, o *recovery.Observation) error {
+	by := o.Run.Spec.Schedule
+	delays := func(h v1beta1.Hold) bool {
+		return schedules.HoldOf(&h).Delays() && *h.Spec.PlanRef == o.Run.Spec.PlanRef
+	}
+	if by == nil || !o.Run.IsTeardown() || !slices.ContainsFunc(o.Holds, delays) {
+		return nil
+	}
+	schedule := &v1beta1.RecoverySchedule{}
+	if err := r.Reader.Get(ctx, client.ObjectKey{Namespace: o.Run.Namespace, Name: by.Name}, schedule); err != nil {
+		return client.IgnoreNotFound(err)
+	}
+	same := schedule.UID == by.UID && schedule.Spec.Teardown != nil
+	if same && o.Now.Sub(by.Due.Time) >= schedules.MaxSnooze(&schedule.Spec) {
+		o.Holds = slices.DeleteFunc(o.Holds, delays)
+	}
 	return nil
 }
 

@@ -1,7 +1,9 @@
 package observe
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -76,6 +78,36 @@ func TestSleepNeedsASchedule(t *testing.T) {
 		o := &recovery.Observation{Run: run, Plan: &v1beta1.RecoveryPlan{Name: test.plan}}
 		if err := r.schedule(t.Context(), o); err != nil || (o.Unwanted != "") != test.refused {
 			t.Errorf("%s: %q, %v", run.Name, o.Unwanted, err)
+		}
+	}
+}
+
+func TestSnoozeStopsAScheduledTeardownUpToItsLimit(t *testing.T) {
+	scheme := runtime.NewScheme()
+	if err := v1beta1.AddToScheme(scheme); err != nil {
+		t.Fatal(err)
+	}
+	due := time.Date(2026, 12, 4, 20, 0, 0, 0, time.UTC)
+	night := &v1beta1.RecoverySchedule{Name: "nightly"}
+	night.Spec.Teardown = &v1beta1.TeardownTimes{Cron: "20:00"}
+	hold := func(name, plan, prefix string) *v1beta1.Hold {
+		until := metav1.NewTime(due.AddDate(0, 0, 7))
+		return &v1beta1.Hold{Name: name, GenerateName: prefix, Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: plan}, Until: &until}}
+	}
+	holds := []v1beta1.Hold{*hold("snooze", "dev", "dev-snooze-"), *hold("audit", "dev", "dev-"), *hold("other", "qa", "qa-snooze-")}
+	r := &Observer{Access: &access.Access{Reader: fake.NewClientBuilder().WithScheme(scheme).WithObjects(night).Build()}}
+	for _, test := range []struct {
+		schedule string
+		late     time.Duration
+		left     int
+	}{{"nightly", 12*time.Hour - time.Second, 3}, {"nightly", 12 * time.Hour, 2}, {"deleted", 13 * time.Hour, 3}} {
+		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{
+			PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationTeardown,
+			Schedule: &v1beta1.ScheduledTime{Name: test.schedule, Due: metav1.NewMicroTime(due)},
+		}}
+		o := &recovery.Observation{Now: due.Add(test.late), Run: run, Holds: slices.Clone(holds)}
+		if err := r.holds(t.Context(), o, "dev", nil); err != nil || len(o.Holds) != test.left {
+			t.Errorf("%+v: %d holds, %v", test, len(o.Holds), err)
 		}
 	}
 }

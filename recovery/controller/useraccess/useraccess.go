@@ -30,6 +30,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 
+const askForAccess = "Ask an administrator to add one of your groups to spec.access. List them: kubectl auth whoami"
+
 // Issuer issues and revokes the access of users.
 type Issuer struct{ *access.Access }
 
@@ -42,13 +44,10 @@ func granted(plan *v1beta1.RecoveryPlan, user string, groups []string) ([]capi.G
 	})
 	switch {
 	case len(named) == 0:
-		return nil, fmt.Errorf(
-			"plan %s gives no group access to its cluster. Add one of your groups to spec.access. List them: kubectl auth whoami",
-			plan.Name)
+		return nil, fmt.Errorf("plan %s gives no group access to its cluster. %s", plan.Name, askForAccess)
 	case len(grants) == 0:
-		return nil, fmt.Errorf("user %s is in none of the groups that plan %s gives access to (%s). "+
-			"Add one of your groups to spec.access. List them: kubectl auth whoami",
-			user, plan.Name, strings.Join(text.Distinct(named), ", "))
+		return nil, fmt.Errorf("user %s is in none of the groups that plan %s gives access to (%s). %s",
+			user, plan.Name, strings.Join(text.Distinct(named), ", "), askForAccess)
 	}
 	return grants, nil
 }

@@ -143,7 +143,7 @@ func (o *kubeconfigOptions) write(ctx context.Context, env cli.Env, name string)
 		return fmt.Errorf("write the kubeconfig: %w", err)
 	}
 	env.Print("%s", c.Name())
-	env.Say("To use it: kubectl %s get pods", use)
+	env.Say("To see what you may do with it: kubectl %s auth can-i --list", use)
 	return nil
 }
 

@@ -16,13 +16,15 @@ import (
 // NewSleepCommand returns refloat sleep.
 func NewSleepCommand(env cli.Env) *cobra.Command {
 	o := &runOptions{}
+	var length time.Duration
 	cmd := &cobra.Command{
 		Use:   "sleep PLAN",
 		Short: "Take a cluster down ahead of its schedule",
 		Long: `Take a cluster down now, as its schedule would at night: with the same checks, loss policy and
-approval. The plan needs a schedule with a teardown. Your own snoozes end.
+approval. The plan needs a schedule with a teardown. Your own snoozes end if it succeeds.
 
-The next rebuild of the schedule brings the cluster back, or 'refloat wake'.
+The next rebuild of the schedule brings the cluster back, or 'refloat wake'. With --for, the schedule
+rebuilds it after that time instead, or the next morning if that time is at night.
 
 ` + waitsForRun,
 		Args: cli.OneArg("the name of a plan"),
@@ -31,10 +33,21 @@ The next rebuild of the schedule brings the cluster back, or 'refloat wake'.
 			if err != nil {
 				return err
 			}
+			if now := time.Now(); length > 0 {
+				message, err := request.KeepAsleep(cmd.Context(), c, now, now.Add(length), cmp.Or(o.reason, "asleep"), plan)
+				if err != nil {
+					return notCreated(err)
+				}
+				if request.Down(cmd.Context(), c, plan) {
+					env.Say("%s", message)
+					return nil
+				}
+			}
 			return sleep(cmd.Context(), env, c, plan, o)
 		},
 	}
 	o.addFlags(cmd.Flags())
+	cli.DurationVar(cmd.Flags(), &length, "for", 0, "how long the cluster stays down, from now")
 	return cmd
 }
 
@@ -53,6 +66,9 @@ func sleep(ctx context.Context, env cli.Env, c client.WithWatch, plan *v1beta1.R
 	}
 	if err := followNew(ctx, env, c, run, op, o); err != nil || o.detach {
 		return err
+	}
+	if err := request.EndSnoozes(ctx, c, run); err != nil {
+		env.Say("warning: your snoozes still apply: %v", err)
 	}
 	env.Say("%s", message)
 	return nil
