@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -25,6 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/packed"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/git"
@@ -122,6 +124,7 @@ func (e *engine) render(ctx context.Context, snapshot *git.Snapshot, request Ren
 	}
 	expanded, err := e.expand(ctx, snapshot, request, template.KubernetesVersion(made))
 	if err != nil {
+		err = WithStateField(err, request.StatePaths)
 		return nil, InputFault(v1beta1.ReasonStateInvalid, fmt.Errorf("%s%w", at, err))
 	}
 	if request.OnlyForLint {
@@ -301,6 +304,16 @@ func InputFault(reason string, err error) error {
 		return err
 	}
 	return &inputError{Fault: recovery.Faultf(reason, "%v", err).WithRemedy(inputRemedies[reason]...), cause: err}
+}
+
+// WithStateField names spec.state in an error which says that one of its paths does not exist.
+// It returns any other error as it is.
+func WithStateField(err error, paths []string) error {
+	missing, ok := errors.AsType[*render.MissingPathError](err)
+	if !ok || !slices.ContainsFunc(paths, func(p string) bool { return path.Clean(p) == missing.Path }) {
+		return err
+	}
+	return fmt.Errorf("wrong spec.state: %w", err)
 }
 
 // inputRemedies says where to fix each input of a rendering.

@@ -48,7 +48,8 @@ func (p *schedulePass) ready(ctx context.Context, plans []*v1beta1.RecoveryPlan)
 	if skew := p.skews.first(client.ObjectKeyFromObject(p.schedule)); skew != "" {
 		p.condition(v1beta1.ConditionReady, false, v1beta1.ReasonClocksDiffer, skew)
 	} else if len(plans) == 0 {
-		p.condition(v1beta1.ConditionReady, false, v1beta1.ReasonPlanNotFound, "no plan matches the schedule")
+		p.condition(v1beta1.ConditionReady, false, v1beta1.ReasonPlanNotFound,
+			"no plan matches the schedule; correct spec.planRef or spec.planSelector")
 	} else {
 		p.condition(v1beta1.ConditionReady, true, v1beta1.ReasonAsExpected, "the schedule applies to "+text.Count(len(plans), "plan"))
 	}

@@ -165,7 +165,7 @@ func (in *Input) compile(object *v1beta1.RecoverySchedule, warn func(format stri
 		if ref := s.Spec.PlanRef; ref != nil {
 			name = ref.Name
 		} else {
-			warn("warning: no plan matches schedule %s. Showing one example cluster", s.Name)
+			warn("warning: no plan has the labels in spec.planSelector of schedule %s. Showing one example cluster", s.Name)
 		}
 		plans = append(plans, &v1beta1.RecoveryPlan{Name: name})
 	}

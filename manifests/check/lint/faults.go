@@ -67,7 +67,7 @@ func fileFaults(c *checker) {
 		case errors.As(f.Err, new(*helm.TemplateError)):
 			out.Fix = "Correct the template, or set the value that it needs. helm template shows the same error."
 		case name == "invalid-manifest" && strings.HasPrefix(strings.ToLower(path.Base(f.File)), "kustomization"):
-			out.Fix = "Change the kustomization or the files that it lists, until kustomize build " + path.Dir(f.File) + " works."
+			out.Fix = "Make kustomize build " + path.Dir(f.File) + " work, and add all files that it reads with git add."
 		}
 		c.found = append(c.found, out)
 	}

@@ -116,7 +116,7 @@ func (o *lintOptions) check(ctx context.Context, env cli.Env) (*git.Snapshot, li
 	checked, err := l.Check(ctx, snapshot, paths, options)
 	env.Progress("")
 	if err != nil {
-		return nil, checked, cli.BadInput(err)
+		return nil, checked, cli.BadInput(o.withField(err))
 	}
 	checked.Warnings = slices.Concat(snapshot.Warnings, checked.Warnings, notes)
 	return snapshot, checked, nil

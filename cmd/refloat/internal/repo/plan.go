@@ -169,11 +169,22 @@ func (o *repositoryFlags) open(ctx context.Context) (*git.Snapshot, []string, er
 			"Clone the repository and use --git DIR", plan.Name, secret)
 	}
 	snapshot, err := git.Fetch(ctx, engine.SourceOptions(src, engine.Access{}))
+	if errors.As(err, new(*git.RefNotFoundError)) {
+		err = fmt.Errorf("wrong spec.source.ref: %w", err)
+	}
 	if err == nil && src.Verify != nil {
 		snapshot.Warnings = append(snapshot.Warnings,
 			fmt.Sprintf("signatures are not checked, because the keys are in Secret %s of the cluster", src.Verify.SecretRef.Name))
 	}
 	return snapshot, o.asked().StatePaths, unread(err, src.URL)
+}
+
+// withField names the field of the plan that an error of the rendering is about, if there is a plan.
+func (o *repositoryFlags) withField(err error) error {
+	if o.plan == nil {
+		return err
+	}
+	return engine.WithStateField(err, o.asked().StatePaths)
 }
 
 // asked returns what a run takes from the plan alone.

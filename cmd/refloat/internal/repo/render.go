@@ -103,7 +103,7 @@ func (o *planOptions) render(ctx context.Context, env cli.Env, snapshot *git.Sna
 	options.Unapplied = o.unapplied
 	rendered, err := expand(ctx, env, snapshot, paths, options)
 	if err != nil {
-		return nil, err
+		return nil, o.withField(err)
 	}
 	if rendered.Detected != nil {
 		options.KnownKinds = rendered.Detected

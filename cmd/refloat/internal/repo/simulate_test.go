@@ -36,7 +36,7 @@ func TestSimulateLiveSchedule(t *testing.T) {
 		"2 operations, ":                       {schedule, plan, foreign},
 		"dev   (no teardown)  hold fleet/stop": {schedule, plan, hold},
 		"delayed (in use: Job ci/build)":       {schedule, waits, plan},
-		"no plan matches schedule office":      {schedule},
+		"spec.planSelector of schedule office": {schedule},
 	} {
 		var out strings.Builder
 		term, o := cli.Env{Out: &out, Err: &out}, &simulateOptions{days: 1, skipped: true}
