@@ -18,6 +18,8 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/client-go/tools/clientcmd"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	localsandbox "github.com/refloat-dev/refloat/providers/local/sandbox"
@@ -28,17 +30,59 @@ const sandboxSection = "Try it in the sandbox"
 
 // TestScheduleThroughDST shows a teardown and a rebuild that a schedule starts at its times.
 func TestTutorialFirstNight(t *testing.T) {
-	followTutorial(t, "first-night.md").hasRuns(t, "Drill of dev by a user", "Teardown of dev by a user", "Rebuild of dev by a user")
+	r := followTutorial(t, "first-night.md")
+	r.followPageForDevelopers(t)
+	const down, up = "Teardown of dev by a user", "Rebuild of dev by a user"
+	r.sandbox.hasRuns(t, "Drill of dev by a user", down, up, down, up)
+}
+
+// promptedCommand matches a command that is shown with its output.
+var promptedCommand = regexp.MustCompile(`(?m)^\$ (.*)$`)
+
+// followPageForDevelopers grants the role of that page for the running plan dev, and runs its commands with only that role.
+func (r *reader) followPageForDevelopers(t *testing.T) {
+	t.Helper()
+	page, err := os.ReadFile("../../docs/start/developers.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	markdown := promptedCommand.ReplaceAllString(string(page), "```sh\n$1\n```")
+	script := func(headings ...string) (all string) {
+		for _, heading := range headings {
+			commands, err := commandsOf(markdown, heading)
+			if err != nil {
+				t.Fatalf("%q: %v", heading, err)
+			}
+			all += commands
+		}
+		return all
+	}
+	config, err := clientcmd.LoadFromFile(filepath.Join(r.sandbox.dir, "kubeconfig"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, user := range config.AuthInfos {
+		user.Impersonate, user.ImpersonateGroups = "dana", []string{"developers"}
+	}
+	own := filepath.Join(r.state, "dana.kubeconfig")
+	if err := clientcmd.WriteToFile(*config, own); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { r.types(t, "refloat kubeconfig --stop") })
+	r.types(t, "export KUBECONFIG="+filepath.Join(r.sandbox.dir, "kubeconfig")+"\n"+
+		strings.ReplaceAll(script("The role to ask for"), "NAMESPACE", "default"))
+	r.types(t, "export KUBECONFIG="+own+"\n"+"kubectl get secrets 2>&1 | grep dana\n"+
+		script("Use the cluster", "Keep it up tonight", "Put it to sleep", "Is it up?", "Wake it"))
 }
 
 func TestTutorialProductionIsDown(t *testing.T) {
-	s := followTutorial(t, "production-is-down.md")
+	s := followTutorial(t, "production-is-down.md").sandbox
 	s.hasRuns(t, "Rebuild of shop-eu by a user", "Failover of shop-eu by a policy")
 	s.must(t, "verify", "shop-us")
 }
 
 func TestTutorialDrillForAnAudit(t *testing.T) {
-	followTutorial(t, "drill-for-an-audit.md").hasRuns(t, "Drill of shop by a user")
+	followTutorial(t, "drill-for-an-audit.md").sandbox.hasRuns(t, "Drill of shop by a user")
 }
 
 func TestGuideForRecoveryPoints(t *testing.T) {
@@ -143,8 +187,8 @@ func followGuide(t *testing.T, file, heading string) *sandbox {
 	return r.sandbox
 }
 
-// followTutorial runs all commands of a tutorial, and returns its sandbox. Those under "Clean up" run at the end of the test.
-func followTutorial(t *testing.T, name string) *sandbox {
+// followTutorial runs all commands of a tutorial, and returns its reader. Those under "Clean up" run at the end of the test.
+func followTutorial(t *testing.T, name string) *reader {
 	t.Helper()
 	r, markdown := newReader(t, "docs/tutorials/"+name)
 	steps, end, _ := strings.Cut(markdown, "\n## Clean up\n")
@@ -155,7 +199,7 @@ func followTutorial(t *testing.T, name string) *sandbox {
 	}
 	r.types(t, atNoon(script))
 	t.Cleanup(func() { r.types(t, cleanUp) })
-	return r.sandbox
+	return r
 }
 
 var scheduleZone = regexp.MustCompile(`timeZone: \S+`)
