@@ -9,8 +9,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/states"
 )
 
-// OfPolicy explains what a failover policy knows about its cluster, and whether it starts a run.
-func OfPolicy(policy *v1beta1.FailoverPolicy) Answer {
+// OfPolicy explains what a failover policy knows about its cluster, and whether it starts a run. run is the unfinished
+// run that deals with the cluster of its outage, whoever has started it; nil if there is none.
+func OfPolicy(policy *v1beta1.FailoverPolicy, run *v1beta1.RecoveryRun) Answer {
 	a := Answer{Plan: policy.Spec.PlanRef.Name, State: states.Unknown, Cause: "no controller has checked the policy"}
 	if healthy := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionClusterHealthy); healthy != nil {
 		a.Cause = healthy.Message
@@ -22,7 +23,7 @@ func OfPolicy(policy *v1beta1.FailoverPolicy) Answer {
 		a.Reason, a.Next = armed.Reason, armed.Message
 	}
 	if outage := detect.Unresolved(policy); outage != nil {
-		step := detect.NextStep(policy, outage, nil)
+		step := detect.NextStep(policy, outage, run)
 		a.Plan, a.Run, a.State, a.Since = detect.PlanOf(policy, outage), outage.Run, states.Outage, &outage.Since.Time
 		a.Do = []string{step.WithRole() + ": " + step.Command}
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,7 +14,9 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
@@ -46,12 +49,14 @@ what its signals say, and whether it starts a run. If a plan has the same name, 
 func explain(ctx context.Context, env cli.Env, c client.Client, key client.ObjectKey) (why.Answer, error) {
 	policy := &v1beta1.FailoverPolicy{}
 	if name, ok := strings.CutPrefix(key.Name, "policy/"); ok {
-		err := c.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: name}, policy)
-		return why.OfPolicy(policy), cli.Explain(err, "read the policy")
+		if err := c.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: name}, policy); err != nil {
+			return why.Answer{}, cli.Explain(err, "read the policy")
+		}
+		return explainPolicy(ctx, c, policy)
 	}
 	run, err := findRun(ctx, env, c, key, false)
 	if cli.ExitCode(err) == cli.ExitUsage && c.Get(ctx, key, policy) == nil {
-		return why.OfPolicy(policy), nil
+		return explainPolicy(ctx, c, policy)
 	}
 	if err != nil {
 		return why.Answer{}, err
@@ -63,6 +68,17 @@ func explain(ctx context.Context, env cli.Env, c client.Client, key client.Objec
 		answer.OfferPoint(run, plan, home)
 	}
 	return answer, err
+}
+
+// explainPolicy also reads the runs, so that it does not advise a second run while a user's own is at work.
+func explainPolicy(ctx context.Context, c client.Reader, policy *v1beta1.FailoverPolicy) (why.Answer, error) {
+	outage := detect.Unresolved(policy)
+	if outage == nil {
+		return why.OfPolicy(policy, nil), nil
+	}
+	runs, err := runsOfPlan(ctx, c, client.ObjectKey{Namespace: policy.Namespace, Name: detect.PlanOf(policy, outage)})
+	runs = slices.DeleteFunc(runs, func(run *v1beta1.RecoveryRun) bool { return run.Finished() || run.IsDrill() })
+	return why.OfPolicy(policy, status.Foremost(runs)), err
 }
 
 func writeAnswer(w io.Writer, a why.Answer, zone *time.Location) error {

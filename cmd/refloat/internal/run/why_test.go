@@ -77,3 +77,19 @@ func TestWhyTakesAPolicy(t *testing.T) {
 		}
 	}
 }
+
+func TestWhyOfAPolicyAdvisesNoSecondRun(t *testing.T) {
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: inFleet("watch")}
+	policy.Spec.PlanRef.Name, policy.Status.Outages = "prod", []v1beta1.Outage{{Since: at(0)}}
+	for operation, want := range map[v1beta1.Operation]string{
+		v1beta1.OperationRebuild: "refloat why by-hand", v1beta1.OperationDrill: "refloat rebuild --ungraceful prod",
+	} {
+		run := &v1beta1.RecoveryRun{ObjectMeta: inFleet("by-hand")}
+		run.Spec.PlanRef.Name, run.Spec.Operation = "prod", operation
+		c := fakeapi.Management(t, interceptor.Funcs{}, policy.DeepCopy(), run)
+		answer, err := explain(t.Context(), cli.Env{}, c, client.ObjectKey{Namespace: "fleet", Name: "policy/watch"})
+		if err != nil || len(answer.Do) != 1 || !strings.Contains(answer.Do[0], want) {
+			t.Errorf("during a %s: %q, %v", operation, answer.Do, err)
+		}
+	}
+}
