@@ -29,8 +29,8 @@ type Entry struct {
 	Past
 	Verdict, RTO, RPO   Row
 	RequestedBy, Commit string
-	// Unrestored counts the volumes that were not restored.
-	Unrestored int
+	// Unrestored counts the volumes that were not restored, if that is known.
+	Unrestored Row
 
 	missed bool
 	series string
@@ -48,7 +48,7 @@ type Series struct {
 func (p *Period) Add(r *Report) {
 	summary := SummaryOf(r)
 	e := Entry{Past: r.Past(), Verdict: summary.Result, RequestedBy: requesterOf(r).Value, Commit: r.Commit, series: summary.Title}
-	e.Unrestored, e.missed = len(notRestored(r)), len(missedObjectives(r)) > 0
+	e.Unrestored, e.missed = unrestoredOf(r), len(missedObjectives(r)) > 0
 	if len(summary.Objectives) > 0 {
 		e.RTO, e.RPO = summary.Objectives[0], summary.Objectives[1]
 	}
@@ -56,6 +56,16 @@ func (p *Period) Add(r *Report) {
 		e.series += ", on simulated nodes"
 	}
 	p.entries = append(p.entries, e)
+}
+
+func unrestoredOf(r *Report) Row {
+	if left := len(notRestored(r)); left > 0 {
+		return Row{Value: text.Count(left, "volume"), Rating: Warning}
+	}
+	if r.Operation != v1beta1.OperationTeardown && volumesUnknown(r) {
+		return Row{Value: "unknown", Rating: Warning}
+	}
+	return Row{Value: "0 volumes"}
 }
 
 // Len returns the number of runs.
@@ -106,7 +116,7 @@ func (p *Period) WriteText(w io.Writer) error {
 				rto += " of " + Seconds(e.ObjectiveSeconds)
 			}
 			day := e.FinishedAt.UTC().Format(time.DateOnly)
-			rows = append(rows, []string{day, e.Run, rto, cmp.Or(e.RPO.Value, "-"), text.Count(e.Unrestored, "volume"), e.Verdict.Value})
+			rows = append(rows, []string{day, e.Run, rto, cmp.Or(e.RPO.Value, "-"), e.Unrestored.Value, e.Verdict.Value})
 		}
 		b.WriteString(series.Title + "\n" + text.Table(2, rows))
 		if trend := series.Trend.Sentence(); trend != "" {

@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
@@ -89,7 +90,10 @@ func shortenDetails(r *Report) {
 		}
 		r.Verification = &v
 	}
-	r.Drilled = r.Drilled[:min(len(r.Drilled), keptDetails)]
+	if len(r.Drilled) > keptDetails { // the guards come last, and the summary counts them
+		guards := slices.DeleteFunc(slices.Clone(r.Drilled[keptDetails:]), func(c drill.Change) bool { return c.Rule != ruleGuard })
+		r.Drilled = slices.Concat(r.Drilled[:keptDetails], guards)
+	}
 	if r.Loss != nil {
 		p := *r.Loss
 		p.Lost = slices.Clone(p.Lost)

@@ -176,3 +176,26 @@ Median 1m10s, p90 1m10s.
 		t.Errorf("got:\n%s", &b)
 	}
 }
+
+func TestPeriodDoesNotCountAnUnknownRestoreAsComplete(t *testing.T) {
+	interrupted, withoutDetails := silentDrill(), silentDrill()
+	interrupted.Simulated, interrupted.Verification, interrupted.Phases = false, nil, []Phase{{Name: v1beta1.PhaseWaves}}
+	withoutDetails.Data = &data.Record{Restored: true}
+	for name, r := range map[string]*Report{"interrupted": interrupted, "without details": withoutDetails} {
+		var p Period
+		p.Add(r)
+		if got := p.entries[0].Unrestored; got.Value != "unknown" || got.Rating != Warning {
+			t.Errorf("%s: %+v", name, got)
+		}
+	}
+}
+
+func TestShortenedReportCountsTheGuards(t *testing.T) {
+	r := silentDrill()
+	r.Drilled = append(slices.Repeat([]drill.Change{{Rule: "CronJob"}}, keptDetails), r.Drilled...)
+	shortenDetails(r)
+	wantSummary(t, r, "The drill added 1 of the 3", "restrict connections")
+	if len(r.Drilled) != keptDetails+1 {
+		t.Errorf("it keeps %d changes", len(r.Drilled))
+	}
+}

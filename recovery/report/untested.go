@@ -44,12 +44,10 @@ func untested(r *Report) (rows []Row) {
 func notRestored(r *Report) []string {
 	left := slices.Clone(r.Volumes)
 	switch {
-	case r.Operation == v1beta1.OperationTeardown, restoreUnknown(r):
+	case r.Operation == v1beta1.OperationTeardown, volumesUnknown(r):
 		return nil
 	case r.NoRestore():
 		return left
-	case len(r.Data.Backups) == 0: // the report has lost the details of the restore
-		return nil
 	}
 	for _, backup := range r.Data.Backups {
 		for _, restored := range backup.Volumes {
@@ -60,6 +58,11 @@ func notRestored(r *Report) []string {
 		}
 	}
 	return left
+}
+
+// volumesUnknown reports whether a report cannot tell which volumes were restored. It may have lost the details of the restore.
+func volumesUnknown(r *Report) bool {
+	return restoreUnknown(r) || !r.NoRestore() && len(r.Data.Backups) == 0
 }
 
 // restoreUnknown reports whether a run ended while it may have been restoring data. It records only a restore that is complete.
