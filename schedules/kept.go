@@ -9,6 +9,13 @@ import (
 // maxKept limits how many teardowns that a hold prevents are searched.
 const maxKept = 400
 
+// OpenTeardown returns the teardown whose time has come, if it is neither handled nor too late.
+func (t *Timetable) OpenTeardown(o Observed) (Due, bool) {
+	d := newDecider(t, o)
+	due, ok := d.latest()
+	return due, ok && due.Operation == v1beta1.DirectionTeardown && !d.late(due)
+}
+
 // NextTeardown returns when the cluster will be torn down. It takes holds and postponed teardowns
 // into account, and returns false if a hold has no end.
 func (t *Timetable) NextTeardown(o Observed) (time.Time, bool) {

@@ -11,7 +11,7 @@ import (
 // cluster that exists.
 func (o Observed) stops(h Hold, operation v1beta1.Direction) bool {
 	if h.Sleep {
-		return operation == v1beta1.DirectionRebuild && o.State == Down
+		return operation == v1beta1.DirectionRebuild && o.State == Down && o.sleeps(h)
 	}
 	if h.Automatic || operation == v1beta1.DirectionTeardown {
 		return true

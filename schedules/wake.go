@@ -46,12 +46,20 @@ func (h Hold) Stops(run *v1beta1.RecoveryRun) bool {
 	return !h.Wake || run.IsTeardown() // a wake that fails must be able to fall back
 }
 
+// sleeps reports whether a hold is that of a sleep that still counts. If the schedule has had to delete the cluster since,
+// the sleep was refused or a wake has ended it, and users expect the cluster in the morning.
+func (o Observed) sleeps(h Hold) bool {
+	last := o.Teardown
+	wasUp := last != nil && last.Outcome == v1beta1.OutcomeRequested && last.At.Add(o.Pace.Jitter).After(h.Created)
+	return h.Sleep && !wasUp
+}
+
 // ends returns the additional times of an operation: a teardown at the end of a wake, and a rebuild at the end of a
 // sleep. Each counts only if the timetable wants that state then.
 func (t *Timetable) ends(name v1beta1.Direction, o Observed) (ends []Due) {
 	down := t.directions[v1beta1.DirectionTeardown]
 	for _, h := range o.Holds {
-		if down == nil || !h.Wake && !h.Sleep {
+		if down == nil || !h.Wake && !o.sleeps(h) {
 			continue
 		}
 		tick := cron.Tick{At: h.Until, Nominal: cron.NominalOf(h.Until.In(t.zone))}

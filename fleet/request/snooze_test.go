@@ -41,6 +41,19 @@ func TestSnoozeInTheQueue(t *testing.T) {
 	}
 }
 
+// TestSnoozeBeforeTheControllerHasActed checks that no more is promised than the teardown that has just become due allows.
+func TestSnoozeBeforeTheControllerHasActed(t *testing.T) {
+	record := &v1beta1.ClusterRecord{Namespace: "fleet", Name: "dev"}
+	record.Status.Schedules = []v1beta1.ScheduleRecord{{Name: nightly().Name, Since: metav1.NewMicroTime(evening)}}
+	due := evening.Add(3 * time.Hour)
+	for late, refused := range map[time.Duration]bool{time.Minute: true, 13 * time.Hour: false} { // the second teardown was missed
+		done, err := Snooze(t.Context(), management(t, nightly(), record), due.Add(late), due.Add(26*time.Hour), "release", planNamed("dev"))
+		if _, is := errors.AsType[RefusedError](err); is != refused {
+			t.Errorf("%s after the time: %+v, %v", late, done, err)
+		}
+	}
+}
+
 // TestSnoozeAfterTheStart snoozes at 20:01, while a teardown is in progress.
 func TestSnoozeAfterTheStart(t *testing.T) {
 	due := evening.Add(3 * time.Hour)

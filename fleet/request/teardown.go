@@ -147,6 +147,9 @@ func (n night) teardown() (time.Time, bool) {
 	if p := n.seen.Postponed; p != nil && p.Operation == v1beta1.DirectionTeardown {
 		return p.At.Add(n.seen.Pace.Jitter), true
 	}
+	if due, ok := n.table.OpenTeardown(n.seen); ok { // the controller has not recorded it yet
+		return due.Start, true
+	}
 	due, ok := n.table.NextDue(v1beta1.DirectionTeardown, n.seen.Now, n.seen)
 	return due.Start, ok
 }

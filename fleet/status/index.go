@@ -98,9 +98,18 @@ func indexOf(in *Objects, now time.Time) *index {
 	return x
 }
 
+// maxJitter is the limit of spec.jitter of a schedule.
+const maxJitter = 6 * time.Hour
+
 func (x *index) addHolds(in *Objects, now time.Time) {
 	// A hold that begins later counts too, because it changes what schedules will do.
-	counts := func(h *v1beta1.Hold) bool { return h.DeletionTimestamp == nil && schedules.HoldOf(h).Until.After(now) }
+	counts := func(h *v1beta1.Hold) bool {
+		hold := schedules.HoldOf(h)
+		if hold.Wake { // its teardown may be still to come
+			hold.Until = hold.Until.Add(maxJitter)
+		}
+		return h.DeletionTimestamp == nil && hold.Until.After(now)
+	}
 	clusterOf := make(map[types.NamespacedName]string, len(in.Plans))
 	for i := range in.Plans {
 		clusterOf[key(in.Plans[i].Namespace, in.Plans[i].Name)] = in.Plans[i].Spec.Cluster.Name
@@ -122,7 +131,7 @@ func (x *index) addHolds(in *Objects, now time.Time) {
 	}
 }
 
-// holdsOf returns the holds of a plan that have not ended, the one that ends last first.
+// holdsOf returns the holds of a plan that still have an effect, the one that ends last first.
 func (x *index) holdsOf(plan *v1beta1.RecoveryPlan) []schedules.Hold {
 	holds := slices.Concat(x.holds[key(plan.Namespace, plan.Spec.Cluster.Name)], x.holds[key(plan.Namespace, "")])
 	for _, h := range x.global {

@@ -173,7 +173,7 @@ func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 	health := verdict.HealthOf(plan, now)
 	c.Recoverable, c.WhyUnknown, c.RecoverableUntil, c.Blockers = health.Recoverable, health.Why, health.Until, health.Blockers
 	for _, h := range c.holds {
-		if h.From.After(now) || h.Sleep { // a sleep protects nothing, and shows in the next change
+		if h.From.After(now) || !h.Until.After(now) || h.Sleep { // a sleep protects nothing, and shows in the next change
 			continue
 		}
 		hold := Hold{Name: h.Name, Reason: h.Reason}

@@ -57,8 +57,17 @@ func binds(h *v1beta1.Hold, o recovery.Observation) bool {
 		return false
 	case h.Spec.Runs == v1beta1.HoldAutomatic: // a sleep does no more than the schedule could
 		return stopsAsAutomatic(h, o.Run) || schedules.IsSleep(o.Run)
+	case recovery.IntentOf(o.Run).Urgent:
+		return StopsRecovery(h)
 	}
 	return schedules.HoldOf(h).Stops(o.Run)
+}
+
+// StopsRecovery reports whether a hold counts for failovers and outages. Those of snooze, wake and sleep do not, because
+// a developer can create them.
+func StopsRecovery(h *v1beta1.Hold) bool {
+	hold := schedules.HoldOf(h)
+	return !hold.Delays() && !hold.Sleep
 }
 
 // stopsAsAutomatic reports whether a hold is for automatic runs, and the run is one.

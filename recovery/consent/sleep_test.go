@@ -47,3 +47,24 @@ func TestHoldsOfWakeAndSleep(t *testing.T) {
 		}
 	}
 }
+
+func TestSnoozeDoesNotProlongAnOutage(t *testing.T) {
+	dev := v1beta1.PlanReference{Name: "dev"}
+	now := time.Date(2026, 12, 4, 15, 0, 0, 0, time.UTC)
+	for name, test := range map[string]struct {
+		spec    v1beta1.RecoveryRunSpec
+		snoozed bool
+	}{
+		"rebuild of a policy": {spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild, Proposal: &v1beta1.Proposal{}}},
+		"failover":            {spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover}},
+		"ordinary rebuild":    {spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild}, snoozed: true},
+	} {
+		for prefix, want := range map[string]bool{"dev-snooze-": test.snoozed, "dev-": true} {
+			hold := v1beta1.Hold{GenerateName: prefix, Spec: v1beta1.HoldSpec{PlanRef: &dev, Until: new(metav1.NewTime(now.Add(time.Hour)))}}
+			o := recovery.Observation{Now: now, Run: &v1beta1.RecoveryRun{Spec: test.spec}, Holds: []v1beta1.Hold{hold}}
+			if fault := HeldBy(o, "dev"); (fault != nil) != want {
+				t.Errorf("%s with hold %s: %v", name, prefix, fault)
+			}
+		}
+	}
+}

@@ -129,13 +129,14 @@ func (r *Reconciler) holds(ctx context.Context, plan *v1beta1.RecoveryPlan) ([]s
 			return nil, fmt.Errorf("list the holds: %w", err)
 		}
 		for i := range holds.Items {
-			if h := &holds.Items[i]; h.DeletionTimestamp == nil {
-				hold := schedules.HoldOf(h)
-				if key.Name != plan.Name { // the right to wake another plan must not start a run of this one
-					hold.Snooze, hold.Wake, hold.Sleep = false, false, false
-				}
-				found = append(found, hold)
+			hold, foreign := schedules.HoldOf(&holds.Items[i]), key.Name != plan.Name
+			if holds.Items[i].DeletionTimestamp != nil || foreign && hold.Sleep {
+				continue
 			}
+			if foreign { // the right to wake another plan must not start a run of this one
+				hold.Snooze, hold.Wake = false, false
+			}
+			found = append(found, hold)
 		}
 	}
 	return found, nil

@@ -31,7 +31,7 @@ func (w *world) wake(until string) {
 func (w *world) timed(prefix, until string) {
 	w.t.Helper()
 	w.must(w.c.Create(w.t.Context(), &v1beta1.Hold{
-		Namespace: w.ns, GenerateName: prefix,
+		Namespace: w.ns, GenerateName: prefix, CreationTimestamp: metav1.NewTime(w.clock.Now()),
 		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time(until))), Reason: "busy"},
 	}))
 }
@@ -119,6 +119,32 @@ func TestSleepNeitherReplacesNorProtectsACluster(t *testing.T) {
 	w.at("13:00", s)
 	w.at("16:00", s)
 	w.runs(0)
+	w.at("20:00", s)
+	w.runs(1)
+}
+
+// TestUnusedSleepDoesNotCostAMorning has a cluster that is up in spite of sleep --for, after a refusal or a wake.
+func TestUnusedSleepDoesNotCostAMorning(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(nil)
+	w.timed(schedules.SleepPrefix("dev"), "3 12:00")
+	w.at("20:00", s)
+	w.finish()
+	w.at("1 08:00", s)
+	w.runs(2)
+}
+
+func TestSleepOfAnotherPlanProtectsNothing(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(nil)
+	second := &v1beta1.RecoveryPlan{}
+	w.must(w.c.Get(t.Context(), client.ObjectKey{Namespace: w.ns, Name: "dev"}, second))
+	second.ObjectMeta = metav1.ObjectMeta{Namespace: w.ns, Name: "second"}
+	w.must(w.c.Create(t.Context(), second))
+	w.must(w.c.Create(t.Context(), &v1beta1.Hold{
+		Namespace: w.ns, GenerateName: schedules.SleepPrefix("second"),
+		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "second"}, Until: new(metav1.NewTime(w.time("3 12:00"))), Reason: "asleep"},
+	}))
 	w.at("20:00", s)
 	w.runs(1)
 }

@@ -42,6 +42,24 @@ func TestHoldRunsOut(t *testing.T) {
 	})
 }
 
+func TestHoldsOfDevelopersDoNotStopAPolicy(t *testing.T) {
+	inMemory(t, func(t *testing.T, w *world) {
+		p := w.healthyPolicy(nil)
+		until := metav1.NewTime(time.Now().Add(24 * time.Hour))
+		for _, prefix := range []string{"prod-snooze-", "prod-wake-", "prod-sleep-"} {
+			w.must(w.c.Create(t.Context(), &v1beta1.Hold{
+				Namespace: w.ns, Name: prefix + "x7k2p", GenerateName: prefix,
+				Spec: v1beta1.HoldSpec{PlanRef: &p.Spec.PlanRef, Until: &until, Reason: "busy"},
+			}))
+		}
+		w.set("prod", refused)
+		w.until(p, "requested", requested)
+		if !time.Now().Before(until.Time) {
+			t.Error("the policy waited for the holds")
+		}
+	})
+}
+
 // TestAnotherPolicyLeaves checks that the second of two policies for a plan takes over when the
 // first one moves to another plan.
 func TestAnotherPolicyLeaves(t *testing.T) {

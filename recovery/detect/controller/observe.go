@@ -287,7 +287,7 @@ func heldBy(hold *v1beta1.Hold) detect.Barrier {
 	return b
 }
 
-// holds returns the holds in force for any plan of the same cluster, also those in the controller's
+// holds returns the holds that stop a policy: those for any plan of the same cluster, and those in the controller's
 // namespace.
 func (r *Reconciler) holds(ctx context.Context, plan *v1beta1.RecoveryPlan, now time.Time) ([]v1beta1.Hold, error) {
 	plans := &v1beta1.RecoveryPlanList{}
@@ -305,7 +305,7 @@ func (r *Reconciler) holds(ctx context.Context, plan *v1beta1.RecoveryPlan, now 
 			return nil, fmt.Errorf("list holds: %w", err)
 		}
 		for i := range holds.Items {
-			if hold := &holds.Items[i]; hold.Covers(plan.Namespace, about) && hold.InForce(now) {
+			if hold := &holds.Items[i]; hold.Covers(plan.Namespace, about) && hold.InForce(now) && consent.StopsRecovery(hold) {
 				found = append(found, *hold)
 			}
 		}
