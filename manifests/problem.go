@@ -38,6 +38,7 @@ type Problem struct {
 // These are the rules of lint for problems that other packages find. Package lint describes them.
 const (
 	FluxWillFail       = "flux-will-fail"
+	LateDecryption     = "late-decryption"
 	MetadataDropped    = "metadata-dropped"
 	UnquotedNumber     = "unquoted-number"
 	DoubleDollar       = "double-dollar"

@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/linter"
 )
@@ -51,6 +52,11 @@ func (t *Trial) lintAll(ctx context.Context, targets []target) error {
 	for i, c := range targets {
 		began, before, unread := time.Now(), t.atBase(ctx, c), t.unreadFaults(c)
 		now, err := t.check(ctx, c, unread)
+		if repeated := t.repeatedFiles(now.Objects); err == nil && len(unread) > 0 && len(repeated) > 0 {
+			t.Say("Skipped, because Flux or Argo CD deploys the same releases: %s.", redact.Printable(some(repeated)))
+			unread = t.unreadFaults(c, repeated...)
+			now, err = t.check(ctx, c, unread) // those files no longer excuse what is missing
+		}
 		if len(c.Stages) > 1 && c.spoke == "" && err == nil && slices.ContainsFunc(now.Report.Findings, isDuplicate) {
 			return t.lintAll(ctx, append(t.withValues(c.Stages), targets[i+1:]...))
 		}
@@ -75,6 +81,9 @@ func (t *Trial) lintAll(ctx context.Context, targets []target) error {
 }
 
 func isDuplicate(f lint.Finding) bool { return f.Rule == manifests.DuplicateObject }
+
+// isPatch reports whether lint has excused an invalid object, because it may be merged into one that is not in Git.
+func isPatch(f lint.Finding) bool { return f.Rule == manifests.InvalidObject && f.Gap != "" }
 
 // unrendered returns the result for a cluster whose rendering has failed without a finding.
 func unrendered(files fs.FS, c target, reason error) ([]checked, error) {
@@ -139,7 +148,7 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 		now.Report.Needs = append(now.Report.Needs, lint.Need{What: "Secret " + s + ", as " + repoconfig.File + " says"})
 	}
 	noteEmpty(now, t.current.FS, t.survey)
-	doubted := now.doubtBeside()
+	doubted := now.doubtBeside() || slices.ContainsFunc(now.Report.Findings, isPatch)
 	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)
 	c.Ignored = append(c.Ignored, t.ignoredFiles()...)
 	c.target, c.read, c.Left = now.target, now.read, now.left

@@ -35,6 +35,7 @@ var borrowedInputs = []struct{ archive, rules, lint, try string }{
 	{"cases/strangers/empty-kustomization", "empty-kustomization", "", ""},
 	{"cases/try/root-application-without-recurse", "empty-root", "", ""},
 	{"retired/images", "source-gone source-ending source-outdated retired-operator-api", "--path apps", "--path apps"},
+	{"cases/strangers/decryption-patched-in-too-late", "late-decryption", "", ""},
 }
 
 var findingHead = regexp.MustCompile(`(?m)^\S.*?: (?:error|warning|note) ([a-z-]+)\b`)

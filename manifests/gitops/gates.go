@@ -87,12 +87,23 @@ func (g *gates) set(p *planned) argocd.GateSet {
 	return s
 }
 
-// confine removes objects that are not applied from what the parts of units wait for.
+// confine removes objects that are not applied from what the parts of units wait for. It also removes those of a state path
+// that a unit behind the part has taken over, such as the AppProject of a root that the root deploys too.
 func confine(units []*planned, objects []manifests.Object) {
-	kept := manifests.IDSet(objects)
+	after := map[string][]manifests.Dependency{}
+	for _, p := range units {
+		after[p.Name] = p.After
+	}
+	unitOf := map[manifests.ID]string{}
+	for _, o := range objects {
+		unitOf[o.ID()] = o.Origin.Unit
+	}
 	for _, p := range units {
 		if p.gate {
-			p.Ready.Objects = slices.DeleteFunc(p.Ready.Objects, func(id manifests.ID) bool { return !kept[id] })
+			p.Ready.Objects = slices.DeleteFunc(p.Ready.Objects, func(id manifests.ID) bool {
+				unit, kept := unitOf[id]
+				return !kept || slices.ContainsFunc(after[unit], func(d manifests.Dependency) bool { return d.Unit == p.Name })
+			})
 		}
 	}
 }

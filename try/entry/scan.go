@@ -82,7 +82,7 @@ type scanner struct {
 var (
 	// dependencies are never read. The directories of notDeployed and retired count only if they have a cluster.
 	dependencies = regexp.MustCompile(`^(cue\.mod|node_modules|vendor)$`)
-	notDeployed  = regexp.MustCompile(`(?i)^_?(docs?|e2e|examples?|hack|samples|starters|testdata|tests)$`)
+	notDeployed  = regexp.MustCompile(`(?i)^_?(docs?|e2e|examples?|fixtures|hack|samples|starters|testdata|tests)$`)
 	retired      = regexp.MustCompile(`(?i)^_?(archived?|deprecated|disabled|old)$`)
 	// foreignGroups are those of tools, and of a management cluster.
 	foreignGroups = regexp.MustCompile(`^((scaffolder\.)?backstage\.io|kops\.k8s\.io|refloat\.dev|tanka\.dev|kpt\.dev|` +

@@ -77,12 +77,13 @@ func neededKey(c *checker, f Finding) Need {
 	decrypts := func(it *item) bool {
 		return it.Beside(index.Secret, nested.String(it.Spec, "decryption", "secretRef", "name")) == f.Missing
 	}
+	forArgoCD := strings.HasSuffix(f.Object.Name, "-repo-server") && namedLikeSOPSKey(f.Missing)
 	switch {
 	case f.Rule == "sops-key" && len(gitops.SOPSKeys(c.in.Given).Names()) == 0:
 		return someSOPSKey
 	case f.Rule == "sealed-secrets-key" && f.Subject == sealedSecretsName:
 		return Need{What: "the key of Sealed Secrets from the present cluster", Key: true}
-	case f.Rule == "missing-secret" && slices.ContainsFunc(c.OfKind(index.FluxKustomization), decrypts):
+	case f.Rule == "missing-secret" && (forArgoCD || slices.ContainsFunc(c.OfKind(index.FluxKustomization), decrypts)):
 		need := object(f.Missing, "with the key for SOPS")
 		encrypted := func(it *item) bool { return it.Raw["sops"] != nil || it.ID.Kind == encryptedData }
 		need.Key = slices.ContainsFunc(slices.Concat(c.Items, c.opaque), encrypted)

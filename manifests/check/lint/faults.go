@@ -51,6 +51,9 @@ func fileFaults(c *checker) {
 		if errors.Is(f.Err, errTolerated) {
 			out.Severity, out.Gap = Warning, "of two definitions of an object, only one was checked"
 		}
+		if name == manifests.LateDecryption {
+			out.Gap = fluxTool.stuck()
+		}
 		switch {
 		case name == manifests.MissingDependency && slices.ContainsFunc(c.Items, func(it *item) bool {
 			return it.Origin.File == f.File && len(fluxDependencies(it)) > 0

@@ -140,10 +140,16 @@ func missingNamespaces(c *checker) {
 	for _, it := range c.Items {
 		ns := it.ID.Namespace
 		exists := ns == "" || builtin.Namespace(ns) || made[ns] || c.givenNamespace(ns)
-		if !exists && !mayBeHome(c, it) {
-			all.add(it, finding{rule: "missing-namespace", subject: ns, missing: manifests.ID{Kind: "Namespace", Name: ns},
-				by: c.createdBy(ns, variable || envsubst.HasPlaceholder(ns)), message: fmt.Sprintf("Namespace %s of {} is missing", ns)})
+		if exists || mayBeHome(c, it) {
+			continue
 		}
+		f := finding{rule: "missing-namespace", subject: ns, missing: manifests.ID{Kind: "Namespace", Name: ns},
+			by: c.createdBy(ns, variable || envsubst.HasPlaceholder(ns)), message: fmt.Sprintf("Namespace %s of {} is missing", ns)}
+		// Without the CRD, every object of an Application gets the namespace of its destination.
+		if by := c.definitionOf(it); by != nil && by.Text("spec.destination.namespace") == ns && c.lacksKind(it.ID.GroupKind()) {
+			f.scope, f.caveat = allUnits, "its kind is unknown, and may need none"
+		}
+		all.add(it, f)
 	}
 	all.report(c)
 }

@@ -65,6 +65,11 @@ func givenGatewayClass(id manifests.ID) bool {
 	return prefixed(kinds.Collect(func(p *kinds.Product) []string { return p.CreatesGatewayClasses })...)(id)
 }
 
+// isClusterDNS reports whether a workload is the DNS server that a cluster comes with.
+func isClusterDNS(id manifests.ID) bool {
+	return id.Namespace == "kube-system" && named("coredns", "kube-dns")(id)
+}
+
 // givenRole reports whether every cluster has the Role.
 func givenRole(id manifests.ID) bool {
 	return (id.Namespace == "kube-system" || id.Namespace == "kube-public") &&
@@ -81,7 +86,7 @@ func expect(r reference) (expectation, bool) {
 		return expectation{rule: "missing-source"}, true
 	}
 	if _, workload := workloads.Path(gk); workload && !r.declared {
-		return expectation{rule: "missing-scale-target"}, true
+		return expectation{rule: "missing-scale-target", given: isClusterDNS}, true
 	}
 	return expectation{rule: "missing-reference"}, r.declared
 }
@@ -147,6 +152,9 @@ func missingReferences(c *checker) {
 		if r.guessed && f.severity == "" {
 			f.severity = Warning
 		}
+		if nothingReads(c, r) {
+			f.severity, f.why = Warning, "Nothing here installs the operator that reads the annotation, so a new cluster ignores it."
+		}
 		if r.to.Kind == "Secret" {
 			f.fix = fmt.Sprintf("Add %s/%s to spec.bootstrapSecrets of a RecoveryPlan or to --bootstrap-file, "+
 				"or add a SealedSecret, ExternalSecret or Certificate that creates it.", r.to.Namespace, r.to.Name)
@@ -157,6 +165,18 @@ func missingReferences(c *checker) {
 		}
 		c.report(r.from, f)
 	}
+}
+
+// nothingReads reports whether a reference is in an annotation of an Ingress, for an operator that the cluster does not get.
+// That costs as much as a missing TLS Secret, unless pods need the Secret too.
+func nothingReads(c *checker, r reference) bool {
+	if !r.from.Is(index.Ingress) || !r.declared || !c.lacksKind(r.to.GroupKind()) {
+		return false
+	}
+	return !slices.ContainsFunc(nested.Maps(r.from.Spec, "tls"), func(tls map[string]any) bool {
+		secret := r.from.Beside(index.Secret, nested.String(tls, "secretName"))
+		return slices.ContainsFunc(c.refs, func(other reference) bool { return other.to == secret && other.holdsPods() })
+	})
 }
 
 // whyMayExist returns why a missing object may exist anyway, and the gap that remains if it is no error. Both can be empty.

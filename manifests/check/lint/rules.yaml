@@ -167,6 +167,11 @@
   title: An object is too large for client-side apply
   why: The running cluster may have it from when it was smaller. Client-side apply, the default of Argo CD, cannot create it.
   fix: Set the sync option ServerSideApply=true.
+- id: late-decryption
+  severity: warning
+  title: The root of Flux gets its decryption only from its own build
+  why: The running root has the field. A new one refuses the encrypted Secrets, and with them the patch that adds it.
+  fix: Move the patch with spec.decryption to flux-system/kustomization.yaml.
 - id: limit-range-refuses
   severity: error
   title: A LimitRange refuses a container

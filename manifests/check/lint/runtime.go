@@ -22,9 +22,19 @@ func (s *state) installer(group string) *item {
 
 // installedLater reports whether a kind exists only after its installer has run.
 func (s *state) installedLater(gk schema.GroupKind) bool {
+	return s.unknownKind(gk) && s.installer(gk.Group) != nil
+}
+
+// unknownKind reports whether a kind is neither built in, nor given, nor defined in the manifests.
+func (s *state) unknownKind(gk schema.GroupKind) bool {
 	_, defined := s.Definition(gk)
 	_, given := s.known[gk]
-	return !defined && !given && builtin.Lookup(gk) == nil && s.installer(gk.Group) != nil
+	return !defined && !given && builtin.Lookup(gk) == nil
+}
+
+// lacksKind reports whether a kind is unknown, and no installer or unread source may define it.
+func (s *state) lacksKind(gk schema.GroupKind) bool {
+	return s.unknownKind(gk) && s.installer(gk.Group) == nil && s.definedBy(gk.Group) == nil && s.uninstalled(gk) == nil
 }
 
 // deadlocks reports those that the check of waves does not.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -60,9 +61,13 @@ func moreSOPSKeys(c *checker) bool {
 
 func anySOPSKey(c *checker) bool {
 	for secret := range c.bootstrapSecrets {
-		if contains(strings.FieldsFunc(secret.Name, func(r rune) bool { return r == '-' || r == '.' }), "sops", "age", "gpg", "pgp") {
+		if namedLikeSOPSKey(secret) {
 			return true
 		}
 	}
 	return false
+}
+
+func namedLikeSOPSKey(secret manifests.ID) bool {
+	return contains(strings.FieldsFunc(secret.Name, func(r rune) bool { return r == '-' || r == '.' }), "sops", "age", "gpg", "pgp")
 }

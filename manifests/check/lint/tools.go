@@ -2,6 +2,7 @@ package lint
 
 import (
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -69,4 +70,11 @@ func (t *gitopsTool) absent() finding {
 func unasked(c *checker, r reference) bool {
 	tool := c.uninstalled(r.from.ID.GroupKind())
 	return tool != nil && (r.running || tool == fluxTool && r.to.Group == sourceGroup && r.to.Name == flux.Bootstrap)
+}
+
+// patchesArgoCD reports whether an object has only some fields of a workload of an Argo CD that is taken for granted.
+// Argo CD merges it into the one that runs.
+func patchesArgoCD(c *checker, it *item) bool {
+	partial := it.ID.Group == "apps" && strings.HasPrefix(it.ID.Name, "argocd-") && it.Spec["selector"] == nil
+	return partial && c.in.Assume != nil && c.uninstalled(index.Application) != nil
 }

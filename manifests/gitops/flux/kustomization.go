@@ -6,12 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -62,12 +64,32 @@ func (e *Expander) kustomization(ctx context.Context, r *reader) (*Expansion, er
 	for i, o := range built.Objects {
 		built.Objects[i].Origin.File = from.prefix + o.Origin.File
 	}
+	if spec.Decryption != nil {
+		e.checkFirstSync(ctx, r, render.Target{Files: from.files, Where: from.where, Dir: path.Join(dir, Bootstrap)}, built.Objects)
+	}
 	r.exposed(built.Warnings)
 	x := &Expansion{Objects: built.Objects, Warnings: built.Warnings, Ownership: ownership(kustomizeGroup)}
 	if from.own {
 		x.Path = dir
 	}
 	return x, r.finish(x, spec)
+}
+
+// checkFirstSync reports a root that gets spec.decryption only from its own build. flux bootstrap applies nothing but its
+// directory, and without that field Flux refuses all objects of a build that has an encrypted Secret.
+func (e *Expander) checkFirstSync(ctx context.Context, r *reader, bootstrap render.Target, objects []manifests.Object) {
+	encrypted := func(o manifests.Object) bool { return o.GroupKind() == index.Secret && manifests.HasSOPSData(o.Object) }
+	if path.Dir(r.def.Origin.File) != bootstrap.Dir || r.def.GetName() != Bootstrap || !slices.ContainsFunc(objects, encrypted) {
+		return
+	}
+	first, err := render.Kustomization(ctx, bootstrap, render.Changes{Flux: &render.Flux{}}, e.Render)
+	cannotDecrypt := func(o manifests.Object) bool {
+		return o.ID() == r.def.ID() && nested.Map(o.Object, "spec", "decryption") == nil
+	}
+	if err == nil && slices.ContainsFunc(first.Objects, cannotDecrypt) {
+		r.pitfallf(manifests.LateDecryption, r.def.Origin,
+			"Flux would be stuck on a new cluster: %s has encrypted Secrets, but flux bootstrap creates it without spec.decryption", r.unit)
+	}
 }
 
 // rendered adds the field that caused an error, unless the error has its own location.
