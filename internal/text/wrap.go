@@ -11,8 +11,9 @@ import (
 // Columns is the width of a terminal, in which the answer of a command has to fit.
 const Columns = 80
 
-// unbroken matches a command in quotes, a command up to the end of its clause, or a word.
-var unbroken = regexp.MustCompile(`'refloat [^']*'\S*|(?:refloat|kubectl|clusterctl|flux|argocd) .*?(?:\S[;,.] |$)|\S+`)
+// unbroken matches a command in quotes, a command up to the end of its clause, or a word. The word argocd alone is no
+// command, because it is also the usual name of a namespace.
+var unbroken = regexp.MustCompile(`'refloat [^']*'\S*|(?:refloat|kubectl|clusterctl|flux|argocd app) .*?(?:\S[;,.] |$)|\S+`)
 
 // Fits reports whether a line has at most Columns characters.
 func Fits(line string) bool { return utf8.RuneCountInString(line) <= Columns }

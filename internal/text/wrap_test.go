@@ -14,6 +14,7 @@ func TestFill(t *testing.T) {
 		"  " + prose + " one two three": "  " + prose + " one two\n    three\n",
 		prose + " " + url:               prose + "\n  " + url + "\n",
 		prose + " refloat run retry dev.1; or wait": prose + "\n  refloat run retry dev.1; or wait\n",
+		prose + " in argocd there is no Secret":     prose + " in argocd\n  there is no Secret\n",
 		prose + " see 'refloat run watch' now":      prose + " see\n  'refloat run watch' now\n",
 		prose + " kubectl get a,b --path . " + url:  prose + "\n  kubectl get a,b --path . " + url + "\n",
 	} {
