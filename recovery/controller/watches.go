@@ -41,7 +41,8 @@ var gaveWay = predicate.Funcs{
 		if !queue.HasWork(was) {
 			return false
 		}
-		return !queue.HasWork(is) || was.Finished() != is.Finished() || is.DeletionTimestamp != nil || stepsAside(was) != stepsAside(is)
+		ended := !queue.HasWork(is) || was.Finished() != is.Finished()
+		return ended || is.DeletionTimestamp != nil || stepsAside(was) != stepsAside(is)
 	}),
 	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
 }
