@@ -104,7 +104,7 @@ func (t *Trial) addWithSpokes(ctx context.Context, hub checked, before *lint.Rep
 		hub.Gaps = text.Without(hub.Gaps, linter.OtherClusters(x, options))
 		for _, name := range x.Elsewhere {
 			spoke := hub.target
-			spoke.spoke = name
+			spoke.spoke, spoke.hub = name, hub.Objects
 			spokes = append(spokes, spoke)
 		}
 	}
@@ -148,7 +148,8 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 		now.Report.Needs = append(now.Report.Needs, lint.Need{What: "Secret " + s + ", as " + repoconfig.File + " says"})
 	}
 	noteEmpty(now, t.current.FS, t.survey)
-	doubted := now.doubtBeside() || slices.ContainsFunc(now.Report.Findings, isPatch)
+	beside, ofHub := now.doubtBeside(), now.doubtSpoke()
+	doubted := beside || ofHub || slices.ContainsFunc(now.Report.Findings, isPatch)
 	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)
 	c.Ignored = append(c.Ignored, t.ignoredFiles()...)
 	c.target, c.read, c.Left = now.target, now.read, now.left
@@ -165,24 +166,6 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	}
 	t.done(marks[c.Verdict], "Lint", began, c.Name())
 	t.warnings = append(t.warnings, now.Warnings...)
-}
-
-// doubtBeside turns the invalid objects in files beside a root into warnings and a gap. Nothing refers to such a file, so it
-// may be an example, a template, or a patch for kubectl. It reports whether there are any.
-func (c *checked) doubtBeside() bool {
-	var files []string
-	for i, f := range c.Report.Findings {
-		if f.Severity == lint.Error && slices.Contains(c.target.Beside, f.File) && strings.HasPrefix(f.Rule, "invalid-") {
-			f.Severity, f.Basis = lint.Warning, ""
-			f.Message += "; Refloat only assumes that this file is applied with the root"
-			f.Fix += " If you do not apply it, list the paths of the cluster in " + repoconfig.File + "."
-			c.Report.Findings[i], files = f, append(files, f.File)
-		}
-	}
-	if len(files) > 0 {
-		c.Gaps = append(c.Gaps, "it is unknown whether you apply "+some(text.Distinct(files)))
-	}
-	return len(files) > 0
 }
 
 // content matches a line of YAML that is more than a comment or a separator.

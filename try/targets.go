@@ -34,6 +34,8 @@ type target struct {
 	argoCD     *v1beta1.ArgoCDPolicy
 	// spoke is the name or the server of a cluster that Argo CD manages from the one with the paths.
 	spoke string
+	// hub has the objects of the cluster with the paths, if spoke is set.
+	hub []manifests.Object
 }
 
 // targets returns the cluster that the user gave, else those of .refloat.yaml, else those that were detected. A target

@@ -96,7 +96,7 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 			if g.enclosesBootstrap(p) {
 				survey.Leftovers = append(survey.Leftovers, path.Join(p, flux.Bootstrap))
 			} else if Within(p, dir) || Within(dir, p) || !elsewhere(g.from(g.at(p)...)) {
-				survey.Clusters = append(survey.Clusters, Cluster{Name: path.Base(p), Paths: []string{p}})
+				survey.Clusters = append(survey.Clusters, Cluster{Name: path.Base(p), Paths: g.withBootstrap(p)})
 			}
 		}
 	case len(roots) > 0:

@@ -74,6 +74,18 @@ func stageOf(e *entry) string { return cmp.Or(environmentIn(e), stage.FindString
 // stage matches the usual names of environments in a path.
 var stage = regexp.MustCompile(`\b(dev|development|local|prod|production|qa|stage|staging|test|uat)\b`)
 
+// withBootstrap returns a directory that Flux syncs, and its flux-system if that installs Flux and is not listed. flux bootstrap
+// builds and applies it all the same.
+func (g graph) withBootstrap(dir string) []string {
+	own, reached := path.Join(dir, flux.Bootstrap), g.from(g.at(dir)...).reaches
+	installs := func(p *part) bool { return slices.Contains(p.includes, path.Join(own, "gotk-components.yaml")) }
+	listed := func(p *part) bool { return reached[p] && Within(p.path, own) }
+	if slices.ContainsFunc(g.at(own), installs) && !slices.ContainsFunc(g.parts, listed) {
+		return []string{dir, own}
+	}
+	return []string{dir}
+}
+
 // enclosesBootstrap reports whether a directory of flux bootstrap also syncs the files of a later bootstrap below it. Flux
 // cannot build both together, so no cluster runs from that directory.
 func (g graph) enclosesBootstrap(dir string) bool {

@@ -7,6 +7,12 @@ platforms:
     storageClasses: [local-path]
     ingressClasses: [traefik]
     words: [k3s, k3d]
+    rivals: [talos, kubeadm, kubespray, rke2]
+  - name: RKE2 # it is named only if the README rules out K3s, and it has no StorageClass
+    groups: [helm.cattle.io, k3s.cattle.io]
+    alsoGroups: [traefik.containo.us, traefik.io]
+    ingressClasses: [traefik]
+    words: [rke2]
     rivals: [talos, kubeadm, kubespray]
 kinds:
   - match: [HelmChart.helm.cattle.io]

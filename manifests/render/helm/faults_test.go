@@ -251,3 +251,13 @@ func TestNamesAreChecked(t *testing.T) {
 		}
 	}
 }
+
+func TestPackedDependencyMayHaveAnotherVersion(t *testing.T) {
+	files := map[string]string{
+		"Chart.yaml":            "apiVersion: v2\nname: x\nversion: 1.0.0\ndependencies: [{name: sub, version: 2.x}]\n",
+		"charts/sub/Chart.yaml": "apiVersion: v2\nname: sub\nversion: 1.0.0\n",
+	}
+	if _, err := new(Engine).Render(t.Context(), request(chartOf(t, files))); err != nil {
+		t.Fatal(err)
+	}
+}
