@@ -108,10 +108,10 @@ func TestSleepForReplacesTheEarlierTime(t *testing.T) {
 	plan, schedule := weekdays()
 	c, thursday := asDana{management(t, schedule)}, time.Date(2026, 12, 3, 15, 0, 0, 0, time.UTC)
 	for _, test := range []struct {
-		hours time.Duration
-		until string
-	}{{24, "Dec 4 15:00"}, {7, "Dec 4 08:00"}, {2, "Dec 3 17:00"}} {
-		got, err := KeepAsleep(t.Context(), c, thursday, thursday.Add(test.hours*time.Hour), "asleep", plan)
+		length time.Duration
+		until  string
+	}{{24 * time.Hour, "Dec 4 15:00"}, {7 * time.Hour, "Dec 4 08:00"}, {2 * time.Hour, "Dec 3 17:00"}} {
+		got, err := KeepAsleep(t.Context(), c, thursday, thursday.Add(test.length), "asleep", plan)
 		if holds := countHolds(t, c); err != nil || !strings.Contains(got, "sleeps until "+test.until) || holds != 1 {
 			t.Errorf("%q, %v, %d holds; want %s", got, err, holds, test.until)
 		}
