@@ -25,4 +25,6 @@ spec:
   verify: {attestationSecretRef: {name: attestation-key}}
 PLAN
 "$refloat" drill shop --reason "Quarterly recovery test" --report-dir "$dir/out" >&2
-"$refloat" run check-attestation "$dir"/out/*.attestation.json --public-key "$dir/pub.pem" -o html
+"$refloat" run check-attestation "$dir"/out/*.attestation.json --public-key "$dir/pub.pem" -o html >"$dir/report.html"
+# A temporary path would tell readers nothing.
+sed "s#$dir/repository#git.example.com/fleet#g" "$dir/report.html"
