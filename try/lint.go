@@ -52,7 +52,8 @@ func (t *Trial) lintAll(ctx context.Context, targets []target) error {
 	for i, c := range targets {
 		began, before, unread := time.Now(), t.atBase(ctx, c), t.unreadFaults(c)
 		now, err := t.check(ctx, c, unread)
-		if repeated := t.repeatedFiles(now.Objects); err == nil && len(unread) > 0 && len(repeated) > 0 {
+		repeated := repeatedFiles(t.current.FS, t.survey, now.Objects)
+		if err == nil && len(unread) > 0 && len(repeated) > 0 {
 			t.Say("Skipped, because Flux or Argo CD deploys the same releases: %s.", redact.Printable(some(repeated)))
 			unread = t.unreadFaults(c, repeated...)
 			now, err = t.check(ctx, c, unread) // those files no longer excuse what is missing

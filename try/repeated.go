@@ -11,12 +11,13 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/try/entry"
 )
 
 // repeatedFiles returns the Helmfiles that have only charts which definitions among the objects deploy to the same namespaces.
-func (t *Trial) repeatedFiles(objects []manifests.Object) (files []string) {
-	for _, u := range t.survey.Unread {
-		content, _ := fs.ReadFile(t.current.FS, u.File) // a file that cannot be read has no releases, and stays a gap
+func repeatedFiles(tree fs.FS, survey *entry.Survey, objects []manifests.Object) (files []string) {
+	for _, u := range survey.Unread {
+		content, _ := fs.ReadFile(tree, u.File) // a file that cannot be read has no releases, and stays a gap
 		var file map[string]any
 		if u.Tool.Namespaces(content) == nil || yaml.Unmarshal(content, &file) != nil {
 			continue

@@ -76,7 +76,7 @@ func besideRelease(c *checker) {
 		if !defined || applier == nil || crd.By.Origin.Unit == it.Origin.Unit {
 			continue
 		}
-		if by := c.leadingTo(crd.By, it.Origin.Unit); by != nil {
+		if by := leadingTo(c, crd.By, it.Origin.Unit); by != nil {
 			all.add(it, finding{rule: "resource-beside-its-release", subject: by.ID.String(), gap: applier.stuck(),
 				message: fmt.Sprintf("%s would be stuck on a new cluster: %s has {}, but the CRD comes from %s, which it has not applied yet",
 					applier.name, it.Origin.Unit, by.ID)})
@@ -100,9 +100,9 @@ func (s *state) dryRunBy(it *item) *gitopsTool {
 
 // leadingTo returns the definition in a unit that deploys an object, or nil. It follows nested ones only for Flux, because
 // Applications can manage each other.
-func (s *state) leadingTo(it *item, unit string) *item {
-	for range s.units { // a root deploys itself
-		if it = s.definitionOf(it); it == nil || it.Origin.Unit == unit {
+func leadingTo(c *checker, it *item, unit string) *item {
+	for range c.units { // a root deploys itself
+		if it = c.definitionOf(it); it == nil || it.Origin.Unit == unit {
 			return it
 		}
 		if it.Is(index.Application) {
