@@ -22,6 +22,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -228,9 +229,11 @@ func forgeAccess(t *testing.T, name string, viewer *member) {
 func useRoles(t *testing.T, name, password string, viewer, operator, administrator *member) {
 	const changed = "by-hand-0815"
 	api := kubernetes.NewForConfigOrDie(operator.stored().Config()).CoreV1()
-	operator.kubectl(name, true, "patched", "patch", "secret", "db", "-n", "a", "-p", `{"stringData":{"password":"`+changed+`"}}`)
+	patch := []byte(`{"stringData":{"password":"` + changed + `"}}`)
+	_, err := api.Secrets("a").Patch(t.Context(), "db", types.MergePatchType, patch, metav1.PatchOptions{})
+	check(t, err)
 	own := metav1.ObjectMeta{Name: "own"}
-	_, err := api.Secrets("a").Create(t.Context(), &corev1.Secret{ObjectMeta: own, StringData: map[string]string{"a": changed}}, metav1.CreateOptions{})
+	_, err = api.Secrets("a").Create(t.Context(), &corev1.Secret{ObjectMeta: own, StringData: map[string]string{"a": changed}}, metav1.CreateOptions{})
 	if _, err2 := api.ConfigMaps("a").Create(t.Context(), &corev1.ConfigMap{ObjectMeta: own}, metav1.CreateOptions{}); err != nil || err2 != nil {
 		t.Fatal(err, err2)
 	}

@@ -76,11 +76,16 @@ func TestManagedControlPlane(t *testing.T) {
 	})
 	applyByHand(t, "test", cluster, behind)
 	awaitAvailable(t, behind)
-	expired := serveWithTokens(t, name, workload(t, behind))
+	expired, stop := serveWithTokens(t, name, workload(t, behind))
 	if watched := box.must(t, "run", "watch", id); expired.Load() == 0 || strings.Contains(watched.stderr, "credentials") {
 		t.Errorf("%d tokens expired; the run must not notice:\n%s", expired.Load(), watched.stderr)
 	}
-	box.must(t, "teardown", name, "--confirm", name)
+	id = start(t, "teardown", name, "--confirm", name)
+	await(t, id, "the deletion", func(r *v1beta1.RecoveryRun) bool {
+		return finished(r) || r.Status.Deletion.RequestedAt != nil
+	})
+	stop() // as a cloud would; the teardown waits while the API server answers
+	box.must(t, "run", "watch", id)
 	if managed(t, clusterAPI, "MachinePool", name).GetUID() != "" || managed(t, "v1", "Secret", "team").GetUID() == "" {
 		t.Error("the MachinePool must be deleted, and the Secret of the shared identity must stay")
 	}
@@ -91,7 +96,7 @@ func TestManagedControlPlane(t *testing.T) {
 
 // serveWithTokens writes the kubeconfig Secret of a cluster. Its token expires whenever Refloat has
 // used it to get the token of a service account.
-func serveWithTokens(t *testing.T, name string, admin *rest.Config) (expired *atomic.Int64) {
+func serveWithTokens(t *testing.T, name string, admin *rest.Config) (expired *atomic.Int64, stop func()) {
 	target, _ := url.Parse(admin.Host)
 	proxy := func(config *rest.Config) http.Handler {
 		transport, err := rest.TransportFor(config)
@@ -118,7 +123,8 @@ func serveWithTokens(t *testing.T, name string, admin *rest.Config) (expired *at
 		map[bool]http.Handler{true: asAdmin, false: asClient}[valid].ServeHTTP(w, r)
 	})
 	server.StartTLS()
-	t.Cleanup(func() { _ = server.Config.Close() }) // Close would wait for the watches of Cluster API
+	stop = func() { _ = server.Config.Close() } // server.Close would wait for the watches of Cluster API
+	t.Cleanup(stop)
 	publish(0)
-	return expired
+	return expired, stop
 }
