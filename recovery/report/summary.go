@@ -61,12 +61,23 @@ func SummaryOf(r *Report) *Summary {
 		}
 	}
 	for _, note := range r.Notes[:min(len(r.Notes), maxNotes)] {
-		s.Notes = append(s.Notes, text.Line(note, maxParagraph))
+		s.Notes = append(s.Notes, shortNote(note))
 	}
 	if more := len(r.Notes) - maxNotes; more > 0 {
 		s.Notes = append(s.Notes, "The details have "+text.Count(more, "more note")+".")
 	}
 	return s
+}
+
+// shortNote leaves out the middle of a long note, because its end says what follows, such as the use of a recovery point.
+func shortNote(note string) string {
+	const start, end = maxParagraph * 2 / 5, maxParagraph * 3 / 5
+	runes := []rune(note)
+	if len(runes) <= maxParagraph {
+		return text.Line(note, len(note))
+	}
+	last := string(runes[len(runes)-end:])
+	return text.Line(note, start) + " " + text.Line(last, len(last))
 }
 
 // FurtherNotes returns the notes that the summary does not show completely.

@@ -59,6 +59,14 @@ func TestDrillSaysThatNoDataWasRestored(t *testing.T) {
 	}
 }
 
+func TestSummarySaysThatTheRunFellBackAfterALongCause(t *testing.T) {
+	const consequence = "(commit 8e223d4bc2ce by Ada Lovelace cannot be used); " +
+		"the run uses recovery point 20261201T065802Z-9f31c07e with commit 305ae8e22cd5"
+	r := silentDrill()
+	r.Notes = []string{"Deployment payments is not healthy: " + strings.Repeat("no node fits, ", 50) + consequence}
+	wantSummary(t, r, "- Deployment payments is not healthy", consequence)
+}
+
 func TestSummary(t *testing.T) {
 	const envelope = `{"payloadType": "application/vnd.refloat.report+json", "payload": "e30=", "signatures": [{"keyid": "abc"}]}`
 	for name, test := range map[string]struct {
