@@ -14,7 +14,8 @@ import (
 	"github.com/refloat-dev/refloat/try/entry"
 )
 
-// repeatedFiles returns the Helmfiles that have only charts which definitions among the objects deploy to the same namespaces.
+// repeatedFiles returns the Helmfiles that add nothing to the objects: Flux or Argo CD deploys each of their charts to
+// the same namespace.
 func repeatedFiles(tree fs.FS, survey *entry.Survey, objects []manifests.Object) (files []string) {
 	for _, u := range survey.Unread {
 		content, _ := fs.ReadFile(tree, u.File) // a file that cannot be read has no releases, and stays a gap

@@ -43,7 +43,7 @@ func (a *agenda) sleeps(plan *v1beta1.RecoveryPlan, now time.Time) (string, erro
 	n, after, until := nights[0], now, "you wake it"
 	n.seen.State = schedules.Down
 	if hold := n.seen.HoldAt(v1beta1.DirectionRebuild, now); hold != nil && hold.Sleep {
-		after = hold.Until.Add(-1) // its end may be the time
+		after = hold.Until.Add(-1) // just before, so that the search finds a rebuild at the end of the hold
 	}
 	if back, ok := n.table.NextDue(v1beta1.DirectionRebuild, after, n.seen); ok {
 		until = text.Time(back.Tick.In(now.Location()))
@@ -52,8 +52,8 @@ func (a *agenda) sleeps(plan *v1beta1.RecoveryPlan, now time.Time) (string, erro
 		plan.Spec.Cluster.Name, until, plan.Name, plan.Namespace), nil
 }
 
-// KeepAsleep keeps the schedule from rebuilding a cluster until a time. Then it does, if the cluster would be up without
-// the sleep. This replaces the user's earlier times. The message and the RefusedError are those of Sleep.
+// KeepAsleep keeps the schedule from rebuilding a cluster until a time. At that time, the schedule rebuilds it if
+// the timetable wants it up. This replaces the user's earlier times. The message and the RefusedError are those of Sleep.
 func KeepAsleep(ctx context.Context, c client.Client, now, until time.Time, reason string, plan *v1beta1.RecoveryPlan) (string, error) {
 	a, err := readAgenda(ctx, c, plan.Namespace)
 	if err != nil {

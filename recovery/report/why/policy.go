@@ -9,8 +9,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/states"
 )
 
-// OfPolicy explains what a failover policy knows about its cluster, and whether it starts a run. run is the unfinished
-// run that deals with the cluster of its outage, whoever has started it; nil if there is none.
+// OfPolicy explains what a failover policy knows about its cluster, and whether it starts a run. During an outage,
+// run is the unfinished run for that cluster, which the policy or a user may have started. It is nil if there is none.
 func OfPolicy(policy *v1beta1.FailoverPolicy, run *v1beta1.RecoveryRun) Answer {
 	a := Answer{Plan: policy.Spec.PlanRef.Name, State: states.Unknown, Cause: "no controller has checked the policy"}
 	if healthy := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionClusterHealthy); healthy != nil {
