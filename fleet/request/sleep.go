@@ -3,6 +3,7 @@ package request
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -40,7 +41,8 @@ func (a *agenda) sleeps(plan *v1beta1.RecoveryPlan, now time.Time) (string, erro
 		return "", RefusedError(fmt.Sprintf("plan %s cannot sleep, because no active schedule has a teardown for it. "+
 			"To delete its cluster anyway: refloat teardown %[1]s", plan.Name))
 	}
-	n, after, until := nights[0], now, "you wake it"
+	n, until := nights[0], "you wake it"
+	after := n.unhandled(now)
 	n.seen.State = schedules.Down
 	if hold := n.seen.HoldAt(v1beta1.DirectionRebuild, now); hold != nil && hold.Sleep {
 		after = hold.Until.Add(-1) // just before, so that the search finds a rebuild at the end of the hold
@@ -52,6 +54,15 @@ func (a *agenda) sleeps(plan *v1beta1.RecoveryPlan, now time.Time) (string, erro
 		plan.Spec.Cluster.Name, until, plan.Name, plan.Namespace), nil
 }
 
+// unhandled returns the first time from at on for which the schedule can still start a rebuild. A rebuild with readyBy
+// runs ahead of its time, and all times up to that one then count as handled.
+func (n night) unhandled(at time.Time) time.Time {
+	if last := n.seen.Rebuild; last != nil && !schedules.Mistaken(last.At.Time, n.seen.Now) {
+		return deadline.Later(at, last.At.Add(time.Minute))
+	}
+	return at
+}
+
 // KeepAsleep keeps the schedule from rebuilding a cluster until a time. At that time, the schedule rebuilds it if
 // the timetable wants it up. This replaces the user's earlier times. The message and the RefusedError are those of Sleep.
 func KeepAsleep(ctx context.Context, c client.Client, now, until time.Time, reason string, plan *v1beta1.RecoveryPlan) (string, error) {
@@ -61,6 +72,9 @@ func KeepAsleep(ctx context.Context, c client.Client, now, until time.Time, reas
 	}
 	if _, err := a.sleeps(plan, now); err != nil {
 		return "", err
+	}
+	for _, n := range a.nights(plan, now) {
+		until = n.unhandled(until)
 	}
 	hold := timedHold(plan, schedules.SleepPrefix(plan.Name), until, reason)
 	if err := a.hold(ctx, c, now, hold); err != nil {
@@ -74,15 +88,23 @@ func KeepAsleep(ctx context.Context, c client.Client, now, until time.Time, reas
 	return a.sleeps(plan, now)
 }
 
-// EndSnoozes deletes the snoozes and wakes that a sleep has overruled, which are those of its user. Call it after the run
-// has succeeded, so that they stay if it is refused.
-func EndSnoozes(ctx context.Context, c client.Client, sleep *v1beta1.RecoveryRun) error {
+// EndHolds deletes the holds of its user that the result of a sleep makes obsolete. After a success, these are the snoozes
+// and wakes that it has overruled. After a failure, it is the hold of KeepAsleep, which could delay a later morning.
+// It does nothing while the run is unfinished.
+func EndHolds(ctx context.Context, c client.Client, sleep *v1beta1.RecoveryRun) error {
 	a, err := readAgenda(ctx, c, sleep.Namespace)
 	if err != nil {
 		return err
 	}
-	overruled := func(h schedules.Hold) bool { return h.Delays() && !h.Stops(sleep) }
-	return a.deleteOwn(ctx, c, sleep.Spec.PlanRef.Name, sleep.Spec.RequestedBy, overruled)
+	i := slices.IndexFunc(a.runs.Items, func(run v1beta1.RecoveryRun) bool { return run.Name == sleep.Name })
+	if i < 0 || !a.runs.Items[i].Finished() {
+		return nil
+	}
+	obsolete := func(h schedules.Hold) bool { return h.Delays() && !h.Stops(sleep) }
+	if a.runs.Items[i].Status.Failure != nil {
+		obsolete = func(h schedules.Hold) bool { return h.Sleep }
+	}
+	return a.deleteOwn(ctx, c, sleep.Spec.PlanRef.Name, sleep.Spec.RequestedBy, obsolete)
 }
 
 // KeepAwake keeps a cluster up until a time. Then its schedule deletes it, if it would be down without the wake. A cluster

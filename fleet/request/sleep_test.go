@@ -118,16 +118,52 @@ func TestSleepForReplacesTheEarlierTime(t *testing.T) {
 	}
 }
 
-func TestSnoozesEndOnlyAfterASleep(t *testing.T) {
+func TestSleepAfterAnEarlyRebuild(t *testing.T) {
 	plan, schedule := weekdays()
-	later := evening.Add(time.Hour)
-	c := asDana{management(t, schedule, holdBy("dana", "dev-snooze-", later), holdBy("otto", "dev-snooze-", later), holdBy("dana", "dev-", later))}
-	run, _, err := Sleep(t.Context(), c, evening, "", plan)
-	if holds := countHolds(t, c); err != nil || holds != 3 {
-		t.Fatalf("%d holds before the run: %v", holds, err)
+	ready := time.Date(2026, 12, 3, 8, 0, 0, 0, time.UTC)
+	record := &v1beta1.ClusterRecord{Namespace: "fleet", Name: "dev"}
+	record.Status.Schedules = []v1beta1.ScheduleRecord{{Name: "night", Transitions: []v1beta1.Transition{{
+		Operation: v1beta1.DirectionRebuild, Nominal: "2026-12-03T08:00", At: metav1.NewMicroTime(ready), Outcome: v1beta1.OutcomeRequested,
+	}}}}
+	c, now := management(t, schedule, record), ready.Add(-time.Hour)
+	if _, got, err := Sleep(t.Context(), c, now, "", plan); err != nil || !strings.Contains(got, "until Dec 4 08:00") {
+		t.Errorf("without --for: %q, %v", got, err)
 	}
-	if err := EndSnoozes(t.Context(), c, run); err != nil || countHolds(t, c) != 2 {
-		t.Errorf("%d holds after the run: %v", countHolds(t, c), err)
+	if got, err := KeepAsleep(t.Context(), c, now, now.Add(20*time.Minute), "asleep", plan); err != nil || !strings.Contains(got, "until Dec 3 08:01") {
+		t.Errorf("with --for: %q, %v", got, err)
+	}
+}
+
+func TestHoldsEndWithTheResultOfASleep(t *testing.T) {
+	ended := new(metav1.NewMicroTime(evening))
+	for name, test := range map[string]struct {
+		status  v1beta1.RecoveryRunStatus
+		deleted string
+	}{
+		"unfinished": {},
+		"succeeded":  {v1beta1.RecoveryRunStatus{FinishedAt: ended}, "dev-snooze-dana"},
+		"refused":    {v1beta1.RecoveryRunStatus{FinishedAt: ended, Failure: &v1beta1.Failure{Reason: v1beta1.ReasonWouldLose}}, "dev-sleep-dana"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run := &v1beta1.RecoveryRun{Namespace: "fleet", Name: "dev-sleep-1", Status: test.status}
+			run.Spec.Operation, run.Spec.PlanRef.Name, run.Spec.RequestedBy = v1beta1.OperationTeardown, "dev", "dana"
+			var holds []client.Object
+			for _, user := range []string{"dana", "otto"} {
+				for _, prefix := range []string{"dev-snooze-", "dev-sleep-", "dev-"} {
+					holds = append(holds, holdBy(user, prefix, evening.Add(time.Hour)))
+				}
+			}
+			c := management(t, append(holds, run)...)
+			if err := EndHolds(t.Context(), c, run); err != nil {
+				t.Fatal(err)
+			}
+			for _, hold := range holds {
+				err := c.Get(t.Context(), client.ObjectKeyFromObject(hold), hold)
+				if want := hold.GetName() == test.deleted; (err != nil) != want {
+					t.Errorf("hold %s: %v; want deleted: %t", hold.GetName(), err, want)
+				}
+			}
+		})
 	}
 }
 

@@ -53,7 +53,9 @@ func inMemory(t *testing.T, created time.Time) client.WithWatch {
 			}
 			o.SetUID(uuid.NewUUID())
 			o.SetGeneration(1)
-			o.SetCreationTimestamp(metav1.NewTime(created))
+			if given := o.GetCreationTimestamp(); given.IsZero() {
+				o.SetCreationTimestamp(metav1.NewTime(created))
+			}
 			return c.Create(ctx, o, opts...)
 		},
 		Update: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.UpdateOption) error {

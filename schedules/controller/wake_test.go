@@ -111,6 +111,30 @@ func TestSleepEnds(t *testing.T) {
 	}
 }
 
+// TestSleepAfterAnEarlyRebuild has the earliest end that refloat sleep --for gives its hold then.
+func TestSleepAfterAnEarlyRebuild(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
+		s.Rebuild = &v1beta1.RebuildTimes{ReadyBy: "8:00", Expected: &v1beta1.Duration{Duration: time.Hour}}
+	})
+	for _, now := range []string{"20:00", "1 07:00"} {
+		w.at(now, s)
+		w.finish()
+	}
+	w.at("1 07:10", s)
+	w.down["dev"] = true
+	w.timed(schedules.SleepPrefix("dev"), "1 08:01")
+	w.at("1 08:00", s)
+	w.runs(2)
+	w.at("1 08:01", s)
+	w.runs(3)
+	w.finish()
+	w.at("1 08:05", s)
+	w.runs(3)
+	w.at("1 20:00", s)
+	w.runs(4)
+}
+
 func TestSleepNeitherReplacesNorProtectsACluster(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)

@@ -64,14 +64,17 @@ func sleep(ctx context.Context, env cli.Env, c client.WithWatch, plan *v1beta1.R
 	if err != nil {
 		return notCreated(err)
 	}
-	if err := followNew(ctx, env, c, run, op, o); err != nil || o.detach {
-		return err
+	result := followNew(ctx, env, c, run, op, o)
+	if o.detach || ctx.Err() != nil {
+		return result
 	}
-	if err := request.EndSnoozes(ctx, c, run); err != nil {
-		env.Say("warning: your snoozes still apply: %v", err)
+	if err := request.EndHolds(ctx, c, run); err != nil {
+		env.Say("warning: your holds for plan %s still apply: %v", plan.Name, err)
 	}
-	env.Say("%s", message)
-	return nil
+	if result == nil {
+		env.Say("%s", message)
+	}
+	return result
 }
 
 // keepAwake carries out --for of a wake, and says until when the cluster stays up.
