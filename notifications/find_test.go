@@ -314,3 +314,24 @@ func TestPolicyWithoutItsPlanTellsEveryNotifier(t *testing.T) {
 		t.Errorf("a suspended policy has the events %+v", events)
 	}
 }
+
+func TestOutageAdvisesOnTheRunOfAUser(t *testing.T) {
+	ofProd := func(r *v1beta1.RecoveryRun) { r.Spec.PlanRef.Name = "prod" }
+	asks := func(r *v1beta1.RecoveryRun) { r.Status.Approval = &v1beta1.ApprovalRecord{Digest: "sha256:1"} }
+	for name, test := range map[string]struct {
+		run  Objects
+		want string
+	}{
+		"rebuild":               {run(ofProd), "refloat why r1 -n fleet"},
+		"rebuild for approval":  {run(ofProd, asks), "refloat run approve r1 -n fleet"},
+		"teardown for approval": {run(ofProd, asks, does(v1beta1.OperationTeardown)), "refloat run cancel r1 -n fleet"},
+		"drill":                 {run(ofProd, does(v1beta1.OperationDrill)), "refloat rebuild --ungraceful prod -n fleet"},
+		"finished":              {run(ofProd, ended), "refloat rebuild --ungraceful prod -n fleet"},
+		"of another plan":       {run(), "refloat rebuild --ungraceful prod -n fleet"},
+	} {
+		watch := policy(&v1beta1.Outage{Since: *ago(time.Minute)}).Policies[0]
+		if events := ofOutage(&watch, test.run.Runs); len(events) != 1 || events[0].Command != test.want {
+			t.Errorf("%s: %+v, want %s", name, events, test.want)
+		}
+	}
+}

@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/detect"
+	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/states"
 	"github.com/refloat-dev/refloat/recovery/teardown"
 	"github.com/refloat-dev/refloat/schedules/cron"
@@ -87,14 +88,25 @@ func ofOutage(policy *v1beta1.FailoverPolicy, runs []v1beta1.RecoveryRun) []Even
 	if ready != nil && ready.Reason == v1beta1.ReasonProposesOnly {
 		e.Message += " Its mode is Automatic, but " + ready.Message + "."
 	}
-	var run *v1beta1.RecoveryRun
-	if i := slices.IndexFunc(runs, func(r v1beta1.RecoveryRun) bool { return r.Name == e.Run && !r.Finished() }); i >= 0 {
-		run = &runs[i]
-	}
-	step := detect.NextStep(policy, outage, run)
+	step := detect.NextStep(policy, outage, runDuring(e, runs))
 	e.Message += " " + step.Advice + "."
 	e.Command = step.Command
 	return one(e)
+}
+
+// runDuring returns the unfinished run for the cluster of an outage: that of the policy, or else that of a user, so
+// that nobody is told to start a second one. It returns nil if there is none.
+func runDuring(outage Event, runs []v1beta1.RecoveryRun) (found *v1beta1.RecoveryRun) {
+	for i := range runs {
+		switch run := &runs[i]; {
+		case run.Finished() || run.IsDrill():
+		case run.Name == outage.Run:
+			return run
+		case failover.Involves(run, outage.Plan):
+			found = run
+		}
+	}
+	return found
 }
 
 // OfPlan returns the current events of a plan. One that has failed over has none, because it must not be rebuilt.

@@ -31,7 +31,7 @@ const operator = "refloat-operator"
 
 // roles has the role for each command of a step that changes something.
 var roles = map[string]string{
-	"run approve": "refloat-approver", "failover": operator, "rebuild": operator, "rebuild --ungraceful": operator,
+	"run approve": "refloat-approver", "run cancel": operator, "failover": operator, "rebuild": operator, "rebuild --ungraceful": operator,
 }
 
 // NextStep returns what the person on call should do about an outage. run is the unfinished run that deals with the
@@ -45,6 +45,8 @@ func NextStep(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, run *v1bet
 	switch {
 	case run != nil && recovery.AskedUnfenced(run):
 		return step("Decide about the cluster that could not be fenced", "why", run.Name)
+	case run != nil && recovery.AwaitedDigest(run) != "" && run.IsTeardown(): // its approval would bring no cluster back
+		return step("Cancel the teardown that delays the recovery", "run cancel", run.Name)
 	case run != nil && recovery.AwaitedDigest(run) != "":
 		return step("Review and approve the run", "run approve", run.Name)
 	case run != nil:
