@@ -122,6 +122,8 @@ func TestDemo(t *testing.T) {
 	}
 	if page, err := os.ReadFile(d.until(t, "^Report: file://(.*)")); err != nil || !bytes.Contains(page, []byte("dev-drill")) {
 		t.Errorf("the report is not that of the drill: %v", err)
+	} else if bytes.Contains(page, []byte("matches no object")) {
+		t.Error("the report has a note about an override that the user did not write")
 	}
 	checkDemoRuns(t, d.until(t, "export KUBECONFIG=(.*)"))
 	jar, _ := cookiejar.New(nil)

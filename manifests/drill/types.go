@@ -77,7 +77,7 @@ type Options struct {
 	// LiveServers are the addresses of the real cluster's API server, and OtherServers those of other clusters.
 	// The drill cannot connect to them.
 	LiveServers, OtherServers []string
-	// Elsewhere are objects that reach the drill in another way. Overrides can name them.
+	// Elsewhere are objects that reach the drill in another way, or are only read. Overrides can name them.
 	Elsewhere []manifests.ID
 	// MayInitialize is set for the add-ons of the cluster path. It reports whether a workload that nodes wait for can run.
 	// If not, the drill is refused, because it would get no nodes.

@@ -159,6 +159,8 @@ var defaultBounds = bounds{units: 2_000, objects: 100_000}
 type Result struct {
 	// Objects are sorted by ID and API version. Each ID occurs once.
 	Objects []manifests.Object
+	// OnlyRead are not among the Objects, because they are for a tool that the manifests do not install.
+	OnlyRead []manifests.ID
 	// Generated are the Applications that Argo CD will create from ApplicationSets.
 	Generated []manifests.Object
 	// Units are the state paths, followed by the units that definitions declare. Each unit comes

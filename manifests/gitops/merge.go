@@ -177,10 +177,10 @@ func unowned(o manifests.Object, keys []string) manifests.Object {
 	return o
 }
 
-// applicable removes the objects of a tool that the manifests do not install.
-func (m *merger) applicable(objects []manifests.Object, last attempts) []manifests.Object {
+// applicable removes the objects of a tool that the manifests do not install, and returns their IDs.
+func (m *merger) applicable(objects []manifests.Object, last attempts) (kept []manifests.Object, removed []manifests.ID) {
 	left := map[string][]manifests.Object{}
-	kept := objects[:0:0]
+	kept = objects[:0:0]
 	for _, o := range objects {
 		gk := o.GroupKind()
 		// Refloat could not wait for a unit that is left to Flux without its definition, even if the Flux Operator installs the kind.
@@ -197,6 +197,7 @@ func (m *merger) applicable(objects []manifests.Object, last attempts) []manifes
 				why = "because the Flux Operator installs its kind; Flux creates the objects of a FluxInstance when it starts"
 			}
 			left[why] = append(left[why], o)
+			removed = append(removed, o.ID())
 			continue
 		}
 		kept = append(kept, o)
@@ -209,7 +210,7 @@ func (m *merger) applicable(objects []manifests.Object, last attempts) []manifes
 		subject := text.AndMore(all[0].ID().String(), len(all))
 		m.warn(fmt.Sprintf("%s: %s %s read but not applied, %s", all[0].Origin, subject, verb, why))
 	}
-	return kept
+	return kept, removed
 }
 
 // created returns the namespaces that units create for their objects and that no unit renders.

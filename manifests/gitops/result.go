@@ -46,14 +46,16 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 	if err := d.decrypted(objects); err != nil {
 		return nil, err
 	}
+	var onlyRead []manifests.ID
 	if d.options.Mode != Lint {
-		objects = m.applicable(objects, d.attempt)
+		objects, onlyRead = m.applicable(objects, d.attempt)
 	}
 	if err := d.valid(objects); err != nil {
 		return nil, err
 	}
 	r := &Result{
 		Objects:    objects,
+		OnlyRead:   onlyRead,
 		Skipped:    skipped,
 		Digest:     rendered.Digest,
 		Pins:       pins,

@@ -64,6 +64,7 @@ func newCopy(cluster *ClusterPath, liveName string, o drill.Options) *drillCopy 
 
 // drill returns the workloads of the drill, and changes the add-ons in place.
 func (c *drillCopy) drill(state *gitops.Result) (*drill.Result, error) {
+	c.Elsewhere = append(c.Elsewhere, state.OnlyRead...)
 	result, err := drill.Apply(state.Objects, state.Units, c.Options)
 	if err != nil {
 		return nil, err

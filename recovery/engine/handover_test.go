@@ -47,3 +47,20 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 		t.Errorf("the volumes are %q", got)
 	}
 }
+
+// refloat try and refloat demo omit each kind without a CRD, also those of a Flux that is not installed.
+func TestAnOverrideMayNameWhatIsOnlyRead(t *testing.T) {
+	n := newNight(t)
+	n.own.Commit(map[string]string{"other/alert.yaml": `
+apiVersion: notification.toolkit.fluxcd.io/v1beta3
+kind: Provider
+metadata: {name: chat, namespace: default}
+spec: {type: generic}
+`})
+	n.request.StatePaths = []string{"other"}
+	n.request.Drill = &drill.Options{Overrides: []drill.Override{{Kind: "Provider", Action: drill.Omit}, {Kind: "Typo", Action: drill.Omit}}}
+	warnings := strings.Join(n.render().Pack().Summary().Warnings, "\n")
+	if strings.Contains(warnings, "overrides[0]") || !strings.Contains(warnings, "overrides[1] of the plan matches no object") {
+		t.Errorf("only the second override matches nothing:\n%s", warnings)
+	}
+}
