@@ -38,9 +38,13 @@ type Options struct {
 	State             []string
 }
 
+func (o Options) given() bool { return cmp.Or(o.URL, o.Branch, o.Path) != "" || len(o.State) > 0 }
+
 // Draft is a plan for an existing Cluster.
 type Draft struct {
 	Plan *v1beta1.RecoveryPlan
+	// Stored is true if Plan is the one on the management cluster, so that there is nothing to apply.
+	Stored bool
 	// Missing lists what a user has to do first, and Notes what else the user should know.
 	Missing, Notes []string
 }
@@ -112,7 +116,7 @@ func (i *Importer) WithoutPlan(ctx context.Context) (names []string, err error) 
 }
 
 // Import drafts the plan for a Cluster. With adopt, it allows Refloat to delete the Cluster if
-// nothing else is missing. A Cluster that does not exist is a capi.NotFoundError.
+// nothing else is missing, and prefers the stored plan to a draft. A Cluster that does not exist is a capi.NotFoundError.
 func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft, error) {
 	clusters := i.clusters.For(name) // the plan gets the name of the Cluster
 	obs, err := clusters.Observe(ctx, i.namespace, name)
@@ -124,9 +128,16 @@ func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft,
 	if err := i.fromOwner(ctx, d, obs); err != nil {
 		d.Notes = append(d.Notes, err.Error())
 	}
-	i.fromOptions(&d.Plan.Spec)
-	i.fromRepository(ctx, d)
-	i.findState(ctx, d, obs)
+	if adopt && !i.options.given() {
+		if err := i.fromStored(ctx, d); err != nil {
+			return nil, err
+		}
+	}
+	if !d.Stored {
+		i.fromOptions(&d.Plan.Spec)
+		i.fromRepository(ctx, d)
+		i.findState(ctx, d, obs)
+	}
 	i.check(ctx, d, obs)
 	switch {
 	case obs.Foreign == nil:
@@ -134,9 +145,25 @@ func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft,
 		d.Notes = append(d.Notes, "adopted: runs of the plan may delete this Cluster")
 		return d, clusters.AllowDeletion(ctx, obs.Incarnation)
 	default:
-		d.lacks("Allow Refloat to delete the Cluster: use --adopt when nothing else is missing, or run: %s", obs.Foreign.Adopt)
+		d.lacks("Last, after a drill, allow Refloat to delete the Cluster: use --adopt when nothing else is missing, or run: %s",
+			obs.Foreign.Adopt)
 	}
 	return d, nil
+}
+
+// fromStored replaces the draft with the plan of that name, if it exists and is for this Cluster.
+func (i *Importer) fromStored(ctx context.Context, d *Draft) error {
+	plan, err := access.Optional[v1beta1.RecoveryPlan](ctx, i.client, "plan", i.namespace, d.Plan.Name)
+	if meta.IsNoMatchError(err) { // Refloat is not installed yet
+		return nil
+	}
+	if plan == nil {
+		return err
+	}
+	if cluster := plan.Spec.Cluster; cluster.Name == d.Plan.Name && cluster.ManagementClusterSecretRef == nil {
+		d.Plan, d.Stored = plan, true
+	}
+	return nil
 }
 
 func (i *Importer) fromOptions(spec *v1beta1.RecoveryPlanSpec) {
@@ -221,7 +248,8 @@ func (i *Importer) render(ctx context.Context, d *Draft) *template.Manifests {
 		return nil
 	}
 	// One Kustomization often applies a directory with a subdirectory for each cluster.
-	if own := path.Join(spec.Cluster.Path, spec.Cluster.Name); i.options.Path == "" && exists(snapshot, own) {
+	guessed := i.options.Path == "" && !d.Stored
+	if own := path.Join(spec.Cluster.Path, spec.Cluster.Name); guessed && exists(snapshot, own) {
 		spec.Cluster.Path = own
 	}
 	for _, state := range spec.State {

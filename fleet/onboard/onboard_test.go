@@ -1,10 +1,19 @@
 package onboard
 
 import (
+	"errors"
 	"strings"
 	"testing"
+	"time"
 
+	clocktesting "k8s.io/utils/clock/testing"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 )
 
@@ -24,5 +33,51 @@ assume: {secrets: [shop/prod-kubeconfig], kinds: [{group: example.com, kind: Wid
 	// A commit must not choose which Secrets leave the management cluster.
 	if len(d.Plan.Spec.BootstrapSecrets) > 0 || !strings.Contains(strings.Join(d.Notes, "\n"), "assumes Secret shop/prod-kubeconfig") {
 		t.Errorf("the Secrets are %v, and the notes %q", d.Plan.Spec.BootstrapSecrets, d.Notes)
+	}
+}
+
+func TestAdoptChecksTheStoredPlan(t *testing.T) {
+	for name, test := range map[string]struct {
+		cluster, state  string
+		options         Options
+		adopt           bool
+		stored, adopted bool
+	}{
+		"it is complete":             {cluster: "dev", state: "apps", adopt: true, stored: true, adopted: true},
+		"it has a wrong path":        {cluster: "dev", state: "typo", adopt: true, stored: true},
+		"it is for another cluster":  {cluster: "prod", state: "apps", adopt: true},
+		"the user asks for a draft":  {cluster: "dev", state: "apps"},
+		"the user gives other paths": {cluster: "dev", state: "apps", adopt: true, options: Options{State: []string{"apps"}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			management := fake.New(t, fake.Options{Clock: clocktesting.NewFakePassiveClock(time.Unix(0, 0))})
+			files := map[string]string{"apps/README.md": "", "cluster/dev/README.md": ""}
+			for _, src := range fake.Sources("dev") {
+				document, err := yaml.Marshal(src.Object.Object)
+				src.Object.SetNamespace("fleet")
+				if err := errors.Join(err, management.Store.Create(t.Context(), src.Object)); err != nil {
+					t.Fatal(err)
+				}
+				files["cluster/all.yaml"] += "---\n" + string(document)
+			}
+			repo := gittest.NewRepo(t)
+			repo.Commit(files)
+			plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev", Spec: v1beta1.RecoveryPlanSpec{
+				Source:  v1beta1.GitSource{URL: "file://" + repo.Git("rev-parse", "--show-toplevel")},
+				Cluster: v1beta1.ClusterTemplate{Name: test.cluster, Path: "cluster"},
+				State:   []v1beta1.StatePath{{Path: test.state}},
+			}}
+			if err := management.Store.Create(t.Context(), plan); err != nil {
+				t.Fatal(err)
+			}
+			d, err := New(management.Store, "fleet", test.options).Import(t.Context(), "dev", test.adopt)
+			cluster := &clusterv1.Cluster{}
+			if err := errors.Join(err, management.Store.Get(t.Context(), client.ObjectKeyFromObject(plan), cluster)); err != nil {
+				t.Fatal(err)
+			}
+			if adopted := cluster.Annotations[keys.AnnotationAdopt] != ""; d.Stored != test.stored || adopted != test.adopted {
+				t.Errorf("stored is %v, and adopted %v. Missing: %q", d.Stored, adopted, d.Missing)
+			}
+		})
 	}
 }

@@ -27,7 +27,10 @@ func NewImportCommand(env cli.Env) *cobra.Command {
 		Short: "Write a plan for an existing Cluster",
 		Long: `Write a RecoveryPlan for an existing Cluster to standard output, and list what is missing before
 Refloat can rebuild it. If Flux or Argo CD applies the Cluster, Refloat takes the repository and the
-paths from there. Paths can use ${CLUSTER_NAME}. Nothing is changed without --adopt.`,
+paths from there. Paths can use ${CLUSTER_NAME}. Nothing is changed without --adopt.
+
+Apply the plan and drill it. Then hand the Cluster over with just its name and --adopt: Refloat
+checks the plan that you applied, and writes no new one.`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 || o.all == (len(args) == 1) {
 				return cli.UsageError("cluster import needs the name of one Cluster, or --all")
@@ -77,15 +80,19 @@ func (o *importOptions) run(ctx context.Context, env cli.Env, names []string) er
 }
 
 func printDraft(env cli.Env, d *onboard.Draft) error {
-	document, err := d.YAML()
-	if err != nil {
-		return err
-	}
-	if _, err := fmt.Fprintf(env.Out, "---\n%s", document); err != nil {
-		return err
+	next := "next, run"
+	if !d.Stored {
+		document, err := d.YAML()
+		if err != nil {
+			return err
+		}
+		if _, err := fmt.Fprintf(env.Out, "---\n%s", document); err != nil {
+			return err
+		}
+		next = "apply the plan, then run"
 	}
 	if len(d.Missing) == 0 {
-		env.Say("✔ %s: apply the plan, then run: refloat check %[1]s -n %s", d.Plan.Name, d.Plan.Namespace)
+		env.Say("✔ %s: %s: refloat check %[1]s --now -n %[3]s", d.Plan.Name, next, d.Plan.Namespace)
 	} else {
 		env.Say("✗ %s: %s to do before a rebuild", d.Plan.Name, text.Count(len(d.Missing), "thing"))
 	}
