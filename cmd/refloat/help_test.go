@@ -79,3 +79,18 @@ func TestDurationFlagsAcceptDaysAndWeeks(t *testing.T) {
 		t.Errorf("only %d flags were found", checked)
 	}
 }
+
+func TestHelpSaysWhatApplies(t *testing.T) {
+	for _, test := range []struct {
+		command, text string
+		has           bool
+	}{
+		{"wake", "refloat-operator", true}, {"wake", "missed the objective", true},
+		{"sleep", "does not ask", true}, {"sleep", "objective", false}, {"teardown", "objective", false},
+	} {
+		cmd, _, err := commandTree().Find([]string{test.command})
+		if err != nil || strings.Contains(cmd.Long, test.text) != test.has {
+			t.Errorf("%+v: %v\n%s", test, err, cmd.Long)
+		}
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
+	"golang.org/x/term"
 	"k8s.io/klog/v2"
 
 	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
@@ -25,7 +26,7 @@ func runProcess() int {
 	defer stop()
 	// A second interrupt ends the process immediately.
 	context.AfterFunc(ctx, stop)
-	env := cli.Env{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv}
+	env := cli.Env{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv, Terminal: term.IsTerminal(int(os.Stderr.Fd()))}
 	log.SetOutput(io.Discard)      // Helm and kustomize warn there, without a file and sometimes with a value
 	klog.SetLogger(logr.Discard()) // client-go logs each watch that ends. The commands that have a log replace this
 	defer filterStderr()()

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -40,9 +39,9 @@ func execute(ctx context.Context, args []string, env cli.Env) int {
 		code = cli.ExitUsage
 	}
 	if cli.HasMessage(err) {
-		fmt.Fprintf(env.Err, "refloat: %s\n", request.WithRole(err, cmd.Name(), !cmd.Flags().Changed("namespace")))
+		env.Say("refloat: %s", request.WithRole(err, cmd.Name(), !cmd.Flags().Changed("namespace")))
 		if code == cli.ExitUsage && !began {
-			fmt.Fprintf(env.Err, "See '%s --help'.\n", cmd.CommandPath())
+			env.Say("See '%s --help'.", cmd.CommandPath())
 		}
 	}
 	return code

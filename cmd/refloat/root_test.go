@@ -34,6 +34,20 @@ func TestWrongUsageIsNoFailure(t *testing.T) {
 	}
 }
 
+func TestAnErrorIsWrappedOnlyOnATerminal(t *testing.T) {
+	const start = "refloat: kubeconfig no-such-file not found. Check --kubeconfig, or start a local"
+	for terminal, want := range map[bool]string{
+		false: start + " management cluster: refloat sandbox up\n",
+		true:  start + "\n  management cluster: refloat sandbox up\n",
+	} {
+		var out strings.Builder
+		env := cli.Env{Out: &out, Err: &out, Getenv: os.Getenv, Terminal: terminal}
+		if execute(t.Context(), []string{"status", "--kubeconfig", "no-such-file"}, env); out.String() != want {
+			t.Errorf("got:\n%swant:\n%s", &out, want)
+		}
+	}
+}
+
 // commandTree returns the root with help and completion, which cobra adds when it starts.
 func commandTree() *cobra.Command {
 	root := newRootCommand(cli.Env{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard})

@@ -11,9 +11,15 @@ import (
 // Columns is the width of a terminal, in which the answer of a command has to fit.
 const Columns = 80
 
-// unbroken matches a command in quotes, a command up to the end of its clause, or a word. The word argocd alone is no
-// command, because it is also the usual name of a namespace.
-var unbroken = regexp.MustCompile(`'refloat [^']*'\S*|(?:refloat|kubectl|clusterctl|flux|argocd app) .*?(?:\S[;,.] |$)|\S+`)
+// program matches the start of a command. Names that are also usual words, or namespaces, need their first argument.
+const program = `(?:refloat|kubectl|clusterctl|flux|oc|openssl|argocd app|git (?:remote|submodule)) |export [A-Z_]+=`
+
+// unbroken matches a command in quotes, a command up to the end of its clause, or a word. No clause ends in a quoted argument.
+var unbroken = regexp.MustCompile(`'refloat [^']*'\S*|` + "`[^`]*`\\S*|" +
+	`(?:` + program + `)(?: '[^']*| "[^"]*|.)*?(?:\S[;,.] |$)|\S+`)
+
+// leadingColumns matches the indentation of a line, or its aligned columns, such as the name and the duration of a phase.
+var leadingColumns = regexp.MustCompile(`^.{0,48}  `)
 
 // Fits reports whether a line has at most Columns characters.
 func Fits(line string) bool { return utf8.RuneCountInString(line) <= Columns }
@@ -43,6 +49,23 @@ func Fill(texts ...string) string {
 		out.WriteString(Wrap(line[:indent], line, indent+2) + "\n")
 	}
 	return out.String()
+}
+
+// Fold wraps only the lines of a text that do not fit. A line keeps its leading columns, and continues below its last one.
+func Fold(s string) string {
+	lines := strings.Split(s, "\n")
+	for i, line := range lines {
+		if Fits(line) {
+			continue
+		}
+		prefix := leadingColumns.FindString(line)
+		indent := utf8.RuneCountInString(prefix)
+		if strings.TrimSpace(prefix) == "" {
+			indent += 2
+		}
+		lines[i] = Wrap(prefix, line[len(prefix):], indent)
+	}
+	return strings.Join(lines, "\n")
 }
 
 // Table returns rows in aligned columns, with a gap of some spaces between them.

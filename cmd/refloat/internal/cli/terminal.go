@@ -19,19 +19,29 @@ type Env struct {
 	Out    io.Writer
 	Err    io.Writer
 	Getenv func(string) string
+	// Terminal is true if Err leads to a terminal, also a dumb one.
+	Terminal bool
 }
 
 // Verbose reports whether the user has asked for details with -v.
 func (env Env) Verbose() bool { return env.Access != nil && env.Details }
 
 // Say writes a message for the user. Packages below cmd take it as their way to report progress.
-// Notes and warnings are prose. Other messages keep their line, because scripts read names from them.
+// Notes and warnings are prose. Other messages are wrapped only on a terminal.
 func (env Env) Say(format string, args ...any) {
 	if text.HasAnyPrefix(strings.TrimSpace(format), "note: ", "warning: ") {
 		env.Prose(fmt.Sprintf(format, args...))
 	} else {
-		Line(env.Err, format, args...)
+		fmt.Fprintln(env.Err, env.Fit(fmt.Sprintf(format, args...)))
 	}
+}
+
+// Fit wraps a message for a terminal. In a pipe or a log it keeps its line, because scripts read names from it.
+func (env Env) Fit(message string) string {
+	if env.Terminal {
+		return text.Fold(message)
+	}
+	return message
 }
 
 // Prose writes paragraphs for the user, wrapped to fit the terminal.

@@ -63,8 +63,7 @@ func follow(ctx context.Context, env cli.Env, c client.WithWatch, key client.Obj
 		waitCtx, cancel = context.WithTimeout(ctx, o.timeout)
 		defer cancel()
 	}
-	view := newRunView(env.Err, env.Smart())
-	view.verbose = env.Verbose()
+	view := newRunView(env)
 	run, err := watchRun(waitCtx, c, key, view)
 	view.erase()
 	switch {
@@ -266,7 +265,7 @@ func Outcome(run *v1beta1.RecoveryRun) error {
 
 // WatchInSandbox shows the phases of a run, and returns the run when it has finished.
 func WatchInSandbox(ctx context.Context, env cli.Env, c client.WithWatch, run client.ObjectKey) (*v1beta1.RecoveryRun, error) {
-	view := newRunView(env.Err, env.Smart())
+	view := newRunView(env)
 	defer view.erase()
 	view.phasesOnly, view.omitted = true, teardown.Undrained // a sandbox has no external resources
 	return watchRun(ctx, c, run, view)

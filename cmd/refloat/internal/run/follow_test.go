@@ -70,7 +70,7 @@ func TestFollowingOutlastsTheServer(t *testing.T) {
 					},
 				})
 				var out bytes.Buffer
-				run, err := watchRun(t.Context(), c, client.ObjectKey{Namespace: "fleet", Name: "dev-1"}, newRunView(&out, false))
+				run, err := watchRun(t.Context(), c, client.ObjectKey{Namespace: "fleet", Name: "dev-1"}, newRunView(cli.Env{Err: &out}))
 				if test.end != "" {
 					if err == nil || !strings.Contains(err.Error(), test.end) {
 						t.Errorf("error %v, want %q", err, test.end)
@@ -98,7 +98,7 @@ func TestInterruptedWatchIsNotAnError(t *testing.T) {
 		},
 	}, named(drillAt(1)))
 	var out bytes.Buffer
-	_, err := watchRun(ctx, c, client.ObjectKey{Namespace: "fleet", Name: "dev-1"}, newRunView(&out, false))
+	_, err := watchRun(ctx, c, client.ObjectKey{Namespace: "fleet", Name: "dev-1"}, newRunView(cli.Env{Err: &out}))
 	if !errors.Is(err, context.Canceled) || strings.Contains(out.String(), "trying again") {
 		t.Errorf("error %v, it says:\n%s", err, out.String())
 	}
@@ -136,7 +136,7 @@ func TestFollowingEndsAfterTheCleanup(t *testing.T) {
 			return events, nil
 		}}, run.DeepCopy())
 		var out bytes.Buffer
-		_, err := watchRun(t.Context(), c, client.ObjectKeyFromObject(run), newRunView(&out, false))
+		_, err := watchRun(t.Context(), c, client.ObjectKeyFromObject(run), newRunView(cli.Env{Err: &out}))
 		if unread := len(events.ResultChan()); err != nil || unread > 0 || strings.Contains(out.String(), "may not show this result") != test.warns {
 			t.Errorf("%s: %v, with %d unread events and the output %s", name, err, unread, &out)
 		}

@@ -31,15 +31,14 @@ func followSeveral(ctx context.Context, env cli.Env, c client.WithWatch, runs []
 		waitCtx, cancel = context.WithTimeout(ctx, o.timeout)
 	}
 	defer cancel()
-	shared, ended, errs := &sharedProgress{w: env.Err, runs: len(runs)}, make([]*v1beta1.RecoveryRun, len(runs)), make([]error, len(runs))
+	shared, ended, errs := &sharedProgress{env: env, runs: len(runs)}, make([]*v1beta1.RecoveryRun, len(runs)), make([]error, len(runs))
 	for _, run := range runs {
 		shared.width = max(shared.width, len(planOf(run)))
 	}
 	var group sync.WaitGroup
 	for i, run := range runs {
 		group.Go(func() {
-			view := newRunView(progressOf{shared, planOf(run)}, false)
-			view.verbose = env.Verbose()
+			view := newRunView(cli.Env{Access: env.Access, Err: progressOf{shared, planOf(run)}})
 			ended[i], errs[i] = watchRun(waitCtx, c, client.ObjectKeyFromObject(run), view)
 			if errs[i] == nil {
 				view.result(ended[i])
@@ -89,7 +88,7 @@ func listRuns(env cli.Env, runs []*v1beta1.RecoveryRun, output cli.Format) error
 // sharedProgress is one stream for the lines of several runs.
 type sharedProgress struct {
 	mu                    sync.Mutex
-	w                     io.Writer
+	env                   cli.Env
 	width, runs, finished int
 }
 
@@ -97,7 +96,7 @@ func (s *sharedProgress) finish() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.finished++
-	cli.Line(s.w, "%d of %d finished", s.finished, s.runs)
+	s.env.Say("%d of %d finished", s.finished, s.runs)
 }
 
 // progressOf puts the name of a plan before each write, which is one line.
@@ -109,7 +108,7 @@ type progressOf struct {
 func (p progressOf) Write(line []byte) (int, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	_, err := fmt.Fprintf(p.w, "%-*s  %s", p.width, p.plan, line)
+	_, err := io.WriteString(p.env.Err, p.env.Fit(fmt.Sprintf("%-*s  %s", p.width, p.plan, line)))
 	return len(line), err
 }
 

@@ -72,7 +72,7 @@ func TestASuccessIsShort(t *testing.T) {
 
 func TestALogHasOneWaitForEachPhase(t *testing.T) {
 	var out bytes.Buffer
-	view := newRunView(&out, false)
+	view := newRunView(cli.Env{Err: &out})
 	view.show(drillAt(1))
 	view.beat() // a short phase can meet one heartbeat
 	for applied := range int32(9) {
@@ -102,12 +102,30 @@ func TestTheAnswerFitsInALine(t *testing.T) {
 	}
 }
 
+func TestProgressIsWrappedOnlyOnATerminal(t *testing.T) {
+	const command = "kubectl annotate cluster dev -n fleet refloat.dev/plan=dev"
+	run := succeededAfter(v1beta1.OperationRebuild, "Preflight")
+	run.Status.Phases[0].Message = "Cluster dev belongs to another plan. Hand it over: " + command
+	for terminal, lines := range map[bool]int{false: 1, true: 2} {
+		var out strings.Builder
+		env := cli.Env{Err: &out, Terminal: terminal}
+		for _, env := range []cli.Env{env, {Err: progressOf{&sharedProgress{env: env}, "dev"}}} {
+			out.Reset()
+			newRunView(env).show(run)
+			if got := out.String(); strings.Count(got, "\n") != lines || !strings.Contains(got, command) || !strings.Contains(got, "Preflight     1") {
+				t.Errorf("want %d lines, with the columns and the command:\n%s", lines, got)
+			}
+		}
+	}
+}
+
 func TestAFinishedPhaseIsNotTheCurrentOne(t *testing.T) {
 	run := succeededAfter(v1beta1.OperationTeardown, "Preflight Teardown")
 	run.Status.FinishedAt, run.Status.Conditions, run.Status.Waiting = nil, nil, nil
 	for _, smart := range []bool{false, true} {
 		var out bytes.Buffer
-		view := newRunView(&out, smart)
+		view := newRunView(cli.Env{Err: &out})
+		view.smart = smart
 		view.show(run)
 		view.beat()
 		view.beat()
@@ -132,7 +150,7 @@ func TestAFailoverWithoutASwitchHookSaysSo(t *testing.T) {
 		run.Status.Pinned = &v1beta1.PinnedInputs{}
 		run.Status.Pinned.FromPlan.Failover = &v1beta1.PlanFailover{Switch: test.hooks}
 		var out bytes.Buffer
-		newRunView(&out, false).result(run)
+		newRunView(cli.Env{Err: &out}).result(run)
 		page, summary := fmt.Sprint(why.Explain(run, time.Time{}, "").Do), fmt.Sprint(report.SummaryOf(report.Build(run, nil)))
 		for _, shown := range []string{out.String(), page, summary} {
 			if strings.Contains(shown, "point DNS at the new cluster yourself") != test.says {

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
 	"github.com/refloat-dev/refloat/manifests/loss"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/data"
@@ -54,7 +55,7 @@ func shownRun(t *testing.T, objective v1beta1.Objective, d *data.Record) map[str
 		"html":     func(w io.Writer) error { return html.Write(w, r) },
 		"markdown": func(w io.Writer) error { return markdown.Write(w, r) },
 		"junit":    func(w io.Writer) error { return junit.Write(w, r) },
-		"follow":   func(w io.Writer) error { newRunView(w, false).result(run); return nil },
+		"follow":   func(w io.Writer) error { newRunView(cli.Env{Err: w}).result(run); return nil },
 	} {
 		var b bytes.Buffer
 		if err := write(&b); err != nil {

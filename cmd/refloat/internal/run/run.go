@@ -78,15 +78,21 @@ of the standby, and calls the drillURL of each hook. It changes neither of the t
 leaves a cluster that exists alone, so there is nothing to confirm.
 
 The cluster stays up until the next teardown of its schedule. With --for, it goes down again after that
-time, unless the schedule wants it up then.`,
+time, unless the schedule wants it up then.
+
+After a bad commit, --last-verified starts what ran last. To choose another recovery point with --point,
+--before or --commit, you need the role refloat-operator.`,
 	}
 )
 
-// waitsForRun ends the help of each command that waits for a run.
-const waitsForRun = `Waits for the run to finish. Press Ctrl-C to stop waiting; the run continues.
+// One of these ends the help of each command that waits for a run. A teardown has no objective and uses no recovery point.
+const (
+	waitsForTeardown = `Waits for the run to finish. Press Ctrl-C to stop waiting; the run continues.
 
-Exit codes: 0 the run succeeded; 1 it failed; 2 wrong usage; 4 stopped waiting, the run continues;
-5 it succeeded, but missed the objective or fell back to a recovery point.`
+Exit codes: 0 the run succeeded; 1 it failed; 2 wrong usage; 4 stopped waiting, the run continues.`
+	waitsForRun = waitsForTeardown + `
+Exit code 5: it succeeded, but missed the objective or fell back to a recovery point.`
+)
 
 type runOptions struct {
 	followOptions
@@ -116,11 +122,14 @@ type runOptions struct {
 
 // NewCommand returns the command that starts runs of an operation.
 func NewCommand(env cli.Env, op Operation) *cobra.Command {
-	o := &runOptions{}
+	o, waits := &runOptions{}, waitsForRun
+	if op.operation == v1beta1.OperationTeardown {
+		waits = waitsForTeardown
+	}
 	cmd := &cobra.Command{
 		Use:   op.use + " PLAN | -l SELECTOR | -f FILE",
 		Short: op.short,
-		Long:  op.long + "\n\n" + forSeveral + "\n\n" + waitsForRun,
+		Long:  op.long + "\n\n" + forSeveral + "\n\n" + waits,
 		Args:  o.onePlanOrMore,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return startRun(cmd.Context(), env, op, o, optionalName(args))

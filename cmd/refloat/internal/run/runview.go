@@ -2,7 +2,6 @@ package run
 
 import (
 	"fmt"
-	"io"
 	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -16,7 +15,7 @@ import (
 // runView prints a run line by line: one line for each finished phase, and one for the current
 // state. A terminal updates the latter in place. A log gets it only during a long wait.
 type runView struct {
-	w        io.Writer
+	env      cli.Env
 	smart    bool
 	verbose  bool   // a log gets the start of each phase, and each change of a wait
 	finished int    // finished phases that were printed
@@ -35,8 +34,8 @@ type runView struct {
 	omitted string
 }
 
-func newRunView(w io.Writer, smart bool) *runView {
-	return &runView{w: w, smart: smart, standing: "no status yet"}
+func newRunView(env cli.Env) *runView {
+	return &runView{env: env, smart: env.Smart(), verbose: env.Verbose(), standing: "no status yet"}
 }
 
 // show prints the changes since the last call, and reports whether the run has finished.
@@ -55,7 +54,7 @@ func (v *runView) show(run *v1beta1.RecoveryRun) bool {
 		v.ended = true
 	case v.between: // a finished phase must not show as the current one
 	case v.smart:
-		cli.Paint(v.w, v.last)
+		cli.Paint(v.env.Err, v.last)
 		v.painted = true
 	case v.begun < len(phases):
 		v.begun, v.beats = len(phases), 0
@@ -128,12 +127,12 @@ func (v *runView) trouble(err error) {
 
 func (v *runView) line(s string) {
 	v.erase()
-	fmt.Fprintln(v.w, s)
+	fmt.Fprintln(v.env.Err, v.env.Fit(s))
 }
 
 func (v *runView) erase() {
 	if v.painted {
-		cli.Paint(v.w, "")
+		cli.Paint(v.env.Err, "")
 		v.painted = false
 	}
 }

@@ -47,7 +47,7 @@ func drillAt(step int) *v1beta1.RecoveryRun {
 
 func TestRunViewInALog(t *testing.T) {
 	var out bytes.Buffer
-	view := newRunView(&out, false)
+	view := newRunView(cli.Env{Err: &out})
 	view.verbose = true
 	for step := range 4 {
 		view.show(drillAt(step))
@@ -80,7 +80,7 @@ func TestStanding(t *testing.T) {
 		"in Preflight, waiting for the repository": drillAt(1),
 		"in Waves": busy,
 	} {
-		view := newRunView(io.Discard, false)
+		view := newRunView(cli.Env{Err: io.Discard})
 		if run != nil {
 			view.show(run)
 		}
@@ -92,7 +92,7 @@ func TestStanding(t *testing.T) {
 
 func TestRunViewOfAFinishedRunReturnsAtOnce(t *testing.T) {
 	var out bytes.Buffer
-	newRunView(&out, false).show(drillAt(3))
+	newRunView(cli.Env{Err: &out}).show(drillAt(3))
 	want := `✔ Preflight     1.0s  commit 0123456, 9 objects in 3 waves
 ✔ Waves         8.0s
 `
@@ -120,7 +120,7 @@ func TestRunViewShowsAFailureOnce(t *testing.T) {
 	run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhasePreflight, Reason: "RepositoryUnusable", Message: "repository X cannot be read"}
 	run.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionSucceeded, Status: metav1.ConditionFalse, Message: "repository X cannot be read"}}
 	var out bytes.Buffer
-	view := newRunView(&out, false)
+	view := newRunView(cli.Env{Err: &out})
 	view.show(run)
 	view.result(run)
 	want := `✗ Preflight     1.0s  repository X cannot be read

@@ -20,13 +20,15 @@ func NewSleepCommand(env cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "sleep PLAN",
 		Short: "Take a cluster down ahead of its schedule",
-		Long: `Take a cluster down now, as its schedule would at night: with the same checks, loss policy and
-approval. The plan needs a schedule with a teardown. Your own snoozes end if it succeeds.
+		Long: `Delete a cluster now, for everyone who uses it. The command does not ask for confirmation.
+
+It does what the schedule does at night, with the same checks, loss policy and approval. The plan
+needs a schedule with a teardown. Your own snoozes end if it succeeds.
 
 The next rebuild of the schedule brings the cluster back, or 'refloat wake'. With --for, the schedule
 rebuilds it after that time instead, or the next morning if that time is at night.
 
-` + waitsForRun,
+` + waitsForTeardown,
 		Args: cli.OneArg("the name of a plan"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, plan, err := env.Plan(cmd.Context(), args[0])
