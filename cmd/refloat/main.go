@@ -26,7 +26,8 @@ func runProcess() int {
 	defer stop()
 	// A second interrupt ends the process immediately.
 	context.AfterFunc(ctx, stop)
-	env := cli.Env{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv, Terminal: term.IsTerminal(int(os.Stderr.Fd()))}
+	terminal := term.IsTerminal(int(os.Stdout.Fd())) && term.IsTerminal(int(os.Stderr.Fd()))
+	env := cli.Env{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv, Terminal: terminal}
 	log.SetOutput(io.Discard)      // Helm and kustomize warn there, without a file and sometimes with a value
 	klog.SetLogger(logr.Discard()) // client-go logs each watch that ends. The commands that have a log replace this
 	defer filterStderr()()

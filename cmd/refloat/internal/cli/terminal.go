@@ -19,7 +19,7 @@ type Env struct {
 	Out    io.Writer
 	Err    io.Writer
 	Getenv func(string) string
-	// Terminal is true if Err leads to a terminal, also a dumb one.
+	// Terminal is true if both Out and Err lead to a terminal, also a dumb one.
 	Terminal bool
 }
 
@@ -61,6 +61,18 @@ func (env Env) Warn(warnings []string) { env.SayEach("warning: %s", warnings) }
 func (env Env) Result(format string, args ...any) error {
 	_, err := fmt.Fprintf(env.Out, format+"\n", args...)
 	return err
+}
+
+// Answer prints a result that has sentences, and wraps them for a terminal. JSON and YAML stay as they are.
+func (env Env) Answer(format Format, v interface{ WriteText(io.Writer) error }) error {
+	if format.Structured() {
+		return format.Write(env.Out, v)
+	}
+	var b strings.Builder
+	if err := v.WriteText(&b); err != nil {
+		return err
+	}
+	return env.Result("%s", env.Fit(strings.TrimSuffix(b.String(), "\n")))
 }
 
 // Print writes a line of data.

@@ -67,7 +67,7 @@ func checkPlan(ctx context.Context, env cli.Env, c client.WithWatch, key client.
 		}
 	}
 	answer := checkAnswerOf(plan, time.Now())
-	if err := o.output.Print(env.Out, answer); err != nil {
+	if err := env.Answer(o.output, answer); err != nil {
 		return err
 	}
 	return cli.Verdict(answer.Recoverable == metav1.ConditionFalse, answer.Recoverable != metav1.ConditionTrue)
@@ -163,9 +163,9 @@ func checkAnswerOf(plan *v1beta1.RecoveryPlan, now time.Time) checkAnswer {
 
 // WriteText writes the output for people.
 func (a checkAnswer) WriteText(w io.Writer) error {
-	out := fmt.Sprintf("plan %s: %s\n", a.Plan, a.Sentence())
+	var out string
 	if a.CheckedAt != nil {
-		out += fmt.Sprintf("\nChecked     %s (%s ago)\n", text.Timestamp(a.CheckedAt), cli.Age(a.CheckedAt.Time))
+		out += fmt.Sprintf("Checked     %s (%s ago)\n", text.Timestamp(a.CheckedAt), cli.Age(a.CheckedAt.Time))
 		next := "with --now"
 		if a.NextAt != nil {
 			next = text.Timestamp(a.NextAt)
@@ -189,7 +189,9 @@ func (a checkAnswer) WriteText(w io.Writer) error {
 	if a.Recoverable == metav1.ConditionFalse && a.Commit == "" {
 		out += "\nThe manifests could not be rendered, so the checks of their content were skipped. refloat lint checks the readable parts.\n"
 	}
-	_, err := io.WriteString(w, out+cli.Deletes(a.Deletes, "")+a.dates())
+	out += cli.Deletes(a.Deletes, "") + a.dates()
+	out += fmt.Sprintf("\nplan %s: %s\n", a.Plan, a.Sentence())
+	_, err := io.WriteString(w, strings.TrimLeft(out, "\n"))
 	return err
 }
 

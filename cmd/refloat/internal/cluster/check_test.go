@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -9,6 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/cmd/refloat/internal/cli"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
@@ -34,10 +37,10 @@ func TestCheckPrintsProblems(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"plan fleet/dev: its cluster cannot be rebuilt", "",
 		"Checked     2026-11-23T12:00:00Z", "Next        with --now", "Commit      " + strings.Repeat("ab", 20), "",
 		"Blocker  BootstrapSecrets   Secret fleet/age is gone",
 		"Warning  LastDrill          no rebuild or drill has succeeded yet: run refloat drill", "",
+		"plan fleet/dev: its cluster cannot be rebuilt", "",
 	}
 	got := strings.Split(out.String(), "\n")
 	for i := range got {
@@ -85,8 +88,10 @@ func TestCheckPrintsDates(t *testing.T) {
 Expiry dates
   2026-11-20  3 days ago      a token
   2027-03-03  in 99 days      the CA (a rebuild needs it)
+
+plan fleet/dev: its cluster can be rebuilt until 2027-03-03: the CA expires
 `
-	if got := out.String(); !strings.HasPrefix(got, "plan fleet/dev: its cluster can be rebuilt until 2027-03-03: the CA expires\n") || !strings.HasSuffix(got, end) {
+	if got := out.String(); !strings.HasSuffix(got, end) {
 		t.Error(got)
 	}
 }
@@ -99,5 +104,20 @@ func TestCheckSaysWhatItSkipped(t *testing.T) {
 	var out bytes.Buffer
 	if err := checkAnswerOf(plan, noon).WriteText(&out); err != nil || !strings.Contains(out.String(), "the checks of their content were skipped") {
 		t.Errorf("%v %q", err, out.String())
+	}
+}
+
+func TestCheckFitsATerminal(t *testing.T) {
+	message := strings.Repeat("the Secret is gone; ", 8) + "create it"
+	plan := checkedPlan(func(v *verdict.Verdict) { v.Add("BootstrapSecrets", v1beta1.SeverityBlocker, message) })
+	for _, terminal := range []bool{false, true} {
+		var out strings.Builder
+		if err := (cli.Env{Out: &out, Terminal: terminal}).Answer("", checkAnswerOf(plan, noon)); err != nil {
+			t.Fatal(err)
+		}
+		fits := !slices.ContainsFunc(strings.Split(out.String(), "\n"), func(line string) bool { return !text.Fits(line) })
+		if fits != terminal || strings.Contains(out.String(), message) == terminal {
+			t.Errorf("on a terminal: %t\n%s", terminal, &out)
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -124,6 +125,6 @@ func printLoss(env cli.Env, p *check.PlanLoss) error {
 		lost = teardown.Losses(p.Preview)
 	}
 	cli.Line(&b, "%s would be lost with cluster %s", lost, p.Plan.Spec.Cluster.Name)
-	_, err := env.Out.Write(b.Bytes())
+	_, err := io.WriteString(env.Out, env.Fit(b.String()))
 	return err
 }

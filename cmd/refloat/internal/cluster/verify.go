@@ -171,7 +171,7 @@ func progressPrinter(w io.Writer) func(recovery.Activity) {
 
 // printResult prints the result and returns the exit code.
 func (o *verifyOptions) printResult(env cli.Env, v *report.Verification) error {
-	err := o.output.Print(env.Out, verifiedOutput{Matches: v.Matches(), Verification: v})
+	err := env.Answer(o.output, verifiedOutput{Matches: v.Matches(), Verification: v})
 	if err == nil && (!v.Matches() || v.Extra > 0 && !o.allowExtra) {
 		return cli.ErrFailed
 	}
@@ -204,7 +204,6 @@ func userEngine() (engine.Engine, error) {
 // WriteText writes the output for people.
 func (v verifiedOutput) WriteText(w io.Writer) error {
 	var b bytes.Buffer
-	b.WriteString(v.Summary() + "\n")
 	for _, group := range []struct {
 		word     string
 		findings []report.Finding
@@ -227,6 +226,7 @@ func (v verifiedOutput) WriteText(w io.Writer) error {
 	for _, g := range v.Others {
 		fmt.Fprintf(&b, "%-12s  %d not in the repository: %s\n", g.Class, g.Count, g.Reason)
 	}
+	b.WriteString(v.Summary() + "\n")
 	_, err := w.Write(b.Bytes())
 	return err
 }
