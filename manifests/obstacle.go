@@ -52,6 +52,10 @@ type UnfetchedError struct {
 func (e *UnfetchedError) Error() string { return e.Message }
 
 // Confined is the error of a part that was not checked, if it can have objects only in some namespaces.
-type Confined struct{ Namespaces []string }
+type Confined struct {
+	Namespaces []string
+	// Charts are the addresses of all that the part installs; nil if that is unknown.
+	Charts []string
+}
 
 func (*Confined) Error() string { return "is not checked" }

@@ -51,6 +51,7 @@ const (
 	MissingDependency  = "missing-dependency"
 	MissingDefinition  = "missing-definition"
 	InvalidObject      = "invalid-object"
+	UnknownField       = "unknown-field"
 	OrderFault         = "order-fault"
 )
 

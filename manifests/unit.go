@@ -87,6 +87,9 @@ type Rules struct {
 	Hook *Hook `json:"hook,omitempty"`
 	// Write defines how the object is written.
 	Write WriteRule `json:"write,omitempty"`
+	// ClientSide is true if the tool writes the object without server-side apply and without strict validation. The API server
+	// then drops unknown fields. It says nothing about how Refloat writes.
+	ClientSide bool `json:"-"`
 	// Optional objects can fail. The failure is reported and does not block the run.
 	Optional bool `json:"optional,omitempty"`
 	// HealthIgnored objects count as healthy when the API server accepts them.

@@ -18,7 +18,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
-	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/linter"
 )
@@ -52,12 +51,6 @@ func (t *Trial) lintAll(ctx context.Context, targets []target) error {
 	for i, c := range targets {
 		began, before, unread := time.Now(), t.atBase(ctx, c), t.unreadFaults(c)
 		now, err := t.check(ctx, c, unread)
-		repeated := repeatedFiles(t.current.FS, t.survey, now.Objects)
-		if err == nil && len(unread) > 0 && len(repeated) > 0 {
-			t.Say("Skipped, because Flux or Argo CD deploys the same releases: %s.", redact.Printable(some(repeated)))
-			unread = t.unreadFaults(c, repeated...)
-			now, err = t.check(ctx, c, unread) // those files no longer excuse what is missing
-		}
 		if len(c.Stages) > 1 && c.spoke == "" && err == nil && slices.ContainsFunc(now.Report.Findings, isDuplicate) {
 			return t.lintAll(ctx, append(t.withValues(c.Stages), targets[i+1:]...))
 		}

@@ -234,15 +234,12 @@ func (t *Trial) configOf(c *Cluster, config repoconfig.Config) repoconfig.Cluste
 
 // unreadFaults returns one fault for each tool with files that were not rendered. If the user gave paths, only the files
 // in them count.
-func (t *Trial) unreadFaults(c target, except ...string) (faults []manifests.Problem) {
+func (t *Trial) unreadFaults(c target) (faults []manifests.Problem) {
 	files := map[string][]string{}
 	var first []entry.Unread
 	for _, u := range t.survey.Unread {
 		contains := func(p string) bool { return entry.Within(u.File, p) }
 		if t.Rendered || len(t.Paths) > 0 && !slices.ContainsFunc(c.Paths, contains) || t.ignores(manifests.NotChecked, u.File) {
-			continue
-		}
-		if slices.Contains(except, u.File) {
 			continue
 		}
 		if len(files[u.Name()]) == 0 {
@@ -276,6 +273,7 @@ func confinement(tree fs.FS, tool *tools.Tool, files []string) error {
 			return nil
 		}
 		only.Namespaces = append(only.Namespaces, namespaces...)
+		only.Charts = append(only.Charts, tool.Charts(content)...)
 	}
 	return only
 }

@@ -36,6 +36,8 @@ var borrowedInputs = []struct{ archive, rules, lint, try string }{
 	{"cases/try/root-application-without-recurse", "empty-root", "", ""},
 	{"retired/images", "source-gone source-ending source-outdated retired-operator-api", "--path apps", "--path apps"},
 	{"cases/strangers/decryption-patched-in-too-late", "late-decryption", "", ""},
+	{"cases/strangers/probe-names-a-missing-port", "missing-port", "", ""},
+	{"cases/strangers/unknown-fields-with-argocd", "unknown-field", "", ""},
 }
 
 var findingHead = regexp.MustCompile(`(?m)^\S.*?: (?:error|warning|note) ([a-z-]+)\b`)

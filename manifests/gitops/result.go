@@ -16,6 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/validate"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/envsubst"
@@ -50,6 +51,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 	if d.options.Mode != Lint {
 		objects, onlyRead = m.applicable(objects, d.attempt)
 	}
+	d.warnings = append(d.warnings, validate.DropUnknownFields(objects, d.options.KubeVersion, d.options.dropsFields)...)
 	if err := d.valid(objects); err != nil {
 		return nil, err
 	}
@@ -98,6 +100,13 @@ func (d *driver) place(objects []manifests.Object, namespaced func(schema.GroupK
 			o.SetNamespace(cmp.Or(named[o.Origin.Unit], d.options.DefaultNamespace))
 		}
 	}
+}
+
+// dropsFields reports whether the unknown fields of an object are dropped instead of refused. Argo CD can show such an object as
+// out of sync forever, so a run, which waits for it to agree, refuses the object before it deletes anything.
+func (o *Options) dropsFields(object manifests.Object) bool {
+	rules := object.EffectiveRules()
+	return rules.ClientSide && (o.Assume || rules.Manager != argocd.Manager)
 }
 
 // valid returns an error for invalid rules, and for objects that an API server would refuse.

@@ -5,10 +5,14 @@ package linter
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
@@ -18,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/check/lint"
 	"github.com/refloat-dev/refloat/manifests/check/validate"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/retired"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source/git"
@@ -78,7 +83,14 @@ func (l Linter) Check(ctx context.Context, snapshot *git.Snapshot, paths []strin
 		in.Settings = engine.LintSettings(l.Cluster.Settings())
 	}
 	in.Sources = l.sources(options)
-	in.Faults, in.Ignore, in.Assume = slices.Concat(in.Faults, l.ClusterFaults, l.Unread), l.Ignore, l.Assume
+	in.Faults, in.Ignore, in.Assume = slices.Concat(in.Faults, l.ClusterFaults), l.Ignore, l.Assume
+	for _, part := range l.Unread {
+		if repeats(part, in.Objects) {
+			out.Warnings = append(out.Warnings, Skipped+part.Message+"; Flux or Argo CD deploys the same releases")
+		} else {
+			in.Faults = append(in.Faults, part)
+		}
+	}
 	if in.Restored && out.Expanded != nil && len(out.Expanded.Skipped) == 0 { // a part that was skipped could have the tool
 		if plan, err := data.Find(in.Objects); err != nil {
 			in.Faults = append(in.Faults, manifests.Problem{Message: err.Error()})
@@ -102,6 +114,30 @@ func (l Linter) Check(ctx context.Context, snapshot *git.Snapshot, paths []strin
 	}
 	out.Report, err = lint.Run(in)
 	return out, err
+}
+
+// repeats reports whether a part that was not read adds nothing, because Flux or Argo CD deploys all its charts and namespaces.
+func repeats(part manifests.Problem, objects []manifests.Object) bool {
+	only, _ := errors.AsType[*manifests.Confined](part.Err)
+	if only == nil || only.Charts == nil {
+		return false
+	}
+	charts, namespaces := sets.New[string](), sets.New("default")
+	for _, o := range objects {
+		for _, chart := range valuesOf(o, "spec.chart.spec.chart", "spec.url", "spec.source.chart", "spec.sources.chart") {
+			charts.Insert(path.Base(chart))
+		}
+		namespaces.Insert(valuesOf(o, "metadata.namespace", "spec.targetNamespace", "spec.destination.namespace")...)
+	}
+	isNew := func(chart string) bool { return !charts.Has(path.Base(chart)) }
+	return namespaces.HasAll(only.Namespaces...) && !slices.ContainsFunc(only.Charts, isNew)
+}
+
+func valuesOf(o manifests.Object, fields ...kinds.Path) (all []string) {
+	for _, field := range fields {
+		all = append(all, field.Strings(o.Object)...)
+	}
+	return all
 }
 
 // sources returns what lint needs to find sources that are gone.

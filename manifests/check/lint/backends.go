@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 )
 
@@ -88,8 +89,12 @@ func conversions(c *checker) {
 		}
 		ref := nested.Map(it.Spec, "conversion", "webhook", "clientConfig", "service")
 		if b, problem := backendOf(c, ref); problem != "" {
-			b.report(c, it, finding{rule: "conversion-without-backend", subject: problem,
-				message: "{} is converted between versions through " + problem})
+			f := finding{rule: "conversion-without-backend", subject: problem, message: "{} is converted between versions through " + problem}
+			crd := manifests.ReadCRD(it.Raw)
+			if !slices.ContainsFunc(c.OfKind(crd.Kind), func(o *item) bool { return o.GVK.Version != crd.Storage }) {
+				f.severity = Warning // the API server calls the webhook only for another version
+			}
+			b.report(c, it, f)
 		}
 	}
 }

@@ -43,7 +43,8 @@ func (s *state) mayCreate(r reference) *item {
 var certificateName = regexp.MustCompile(`cert|tls|webhook|\bca\b`)
 
 // likelyCreates reports whether more than a right or a similar name connects a missing object with what may create it. The
-// administrator of a cluster may create anything, and an operator makes its certificates, but not its credentials.
+// administrator of a cluster may create anything, and an operator makes its certificates and the ConfigMaps that are named
+// after it, but not its credentials.
 func (s *state) likelyCreates(by *item, r reference) bool {
 	if by.Origin.Unit != r.from.Origin.Unit {
 		return false
@@ -52,7 +53,9 @@ func (s *state) likelyCreates(by *item, r reference) bool {
 		_, everywhere := s.Creators(manifests.ID{Kind: r.to.Kind})
 		return !slices.ContainsFunc(s.Workloads, func(w *workload) bool { return w.Item == by && everywhere[w.Account()] })
 	}
-	return r.to.Kind != "Secret" || by == r.from || !plainPods(by) || certificateName.MatchString(r.to.Name)
+	product, _, _ := strings.Cut(r.to.Name, "-")
+	ownSettings := r.to.Kind != "Secret" && strings.Contains(by.ID.Name, product)
+	return ownSettings || by == r.from || !plainPods(by) || certificateName.MatchString(r.to.Name)
 }
 
 // supplier returns a workload, in any namespace, that has the right to create an object and shows that it deals with it; nil if

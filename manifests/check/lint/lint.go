@@ -92,7 +92,7 @@ var checks = []func(*checker){
 	registries, imageNames, preloadedImages,
 	retiredSources, operatorAPIs,
 	waves, cycles, besideRelease, startChecks,
-	invalidObjects, listKeys, sizes,
+	invalidObjects, probePorts, listKeys, sizes,
 	quotas, limitRanges, podSecurity, networkPolicies,
 	sealedSecrets, expiring, decryption, missingControllers, generatedFields,
 	jobs, subscriptions, mistakes,

@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/check/lint"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 )
 
 func object(apiVersion, kind, namespace, name string, rest map[string]any) manifests.Object {
@@ -51,24 +52,16 @@ func TestSizes(t *testing.T) {
 	big := func(n int) map[string]any {
 		return map[string]any{"data": map[string]any{"text": strings.Repeat("x", n)}}
 	}
-	application := object("argoproj.io/v1alpha1", "Application", "default", "z", nil)
-	definition := object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "applications.argoproj.io", map[string]any{"spec": map[string]any{
-		"group": "argoproj.io", "scope": "Namespaced", "names": map[string]any{"kind": "Application", "plural": "applications"},
-		"versions": []any{map[string]any{"name": "v1alpha1", "served": true, "storage": true}},
-	}})
 	same(t, ids(t, lint.Input{Objects: []manifests.Object{
 		object("v1", "ConfigMap", "default", "fits", big(300<<10)),
 		object("v1", "ConfigMap", "default", "too-much-in-all", big(1600<<10)),
 	}}), "error object-too-large ConfigMap default/too-much-in-all")
 	// Only Argo CD uses client-side apply, and only by default.
 	deployed := object("v1", "ConfigMap", "default", "fits", big(300<<10))
-	deployed.Origin.Unit = "Application default/z"
-	in := lint.Input{
-		Objects: []manifests.Object{application, definition, deployed},
-		Units:   []manifests.Unit{{Name: deployed.Origin.Unit, Definition: application.ID()}},
-	}
+	deployed.Rules = &manifests.Rules{Manager: argocd.Manager, ClientSide: true}
+	in := lint.Input{Objects: []manifests.Object{deployed}}
 	same(t, ids(t, in), "warning last-applied-too-large ConfigMap default/fits")
-	application.Object["spec"] = map[string]any{"syncPolicy": map[string]any{"syncOptions": []any{"ServerSideApply=true"}}}
+	deployed.Rules.ClientSide = false
 	same(t, ids(t, in))
 }
 

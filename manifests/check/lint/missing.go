@@ -49,7 +49,7 @@ var expectations = map[schema.GroupKind]expectation{
 			return prefixed("system:", "kubeadm:")(id) || named("cluster-admin", "admin", "edit", "view")(id)
 		}},
 	index.PriorityClass: {rule: "missing-priority-class", given: named("system-cluster-critical", "system-node-critical")},
-	index.RuntimeClass:  {rule: "missing-runtime-class", caveat: named("gvisor", "nvidia", "kata", "kata-containers", "runsc")},
+	index.RuntimeClass:  {rule: "missing-runtime-class", caveat: prefixed("crun", "gvisor", "kata", "nvidia", "runsc", "spin", "wasm")},
 	index.StorageClass:  {rule: "missing-storage-class"},
 	index.IngressClass:  {rule: "missing-ingress-class"},
 	index.GatewayClass:  {rule: "missing-gateway-class", given: givenGatewayClass},
@@ -226,6 +226,9 @@ func missingKeys(c *checker) {
 				message: fmt.Sprintf("%s key %s of %s (%s), which has no such key", r.how, r.key, target.ID, target.Origin)}
 			if r.guessed {
 				f.severity = Warning
+			}
+			if w := c.creatorBeside(r); w != nil && w.Is(index.Job) {
+				f.caveat, f.gap = w.ID.String()+" may add it", mayNotStart
 			}
 			c.report(r.from, f)
 		}

@@ -73,7 +73,7 @@ func waves(c *checker) {
 			continue
 		}
 		severity := Error
-		if !plainPods(r.from) || r.soft {
+		if !r.holdsPods() || r.soft || runsJobsLater(r.from) { // the wave is healthy without pods
 			severity = Warning
 		}
 		contradiction(c, r.from, c.target(r.to), severity, r.how)

@@ -251,6 +251,13 @@
   fix: Add a Namespace to the repository.
   basis: *absent
   failsAt: apply
+- id: missing-port
+  severity: error
+  title: A readiness or startup probe names a port that its container lacks
+  why: The running cluster may have pods from before the change. On a new one no pod becomes ready.
+  fix: Give the port of the container that name, or write its number in the probe.
+  basis: The kubelet looks for the name only among the ports of that container.
+  failsAt: start
 - id: missing-priority-class
   severity: error
   title: A PriorityClass is missing
@@ -481,6 +488,11 @@
   title: A service outside trusts the keys of the present cluster
   why: A new cluster has other keys. Its pods become ready, and the service refuses their tokens.
   fix: Keep the keys, or tell the service about each new cluster.
+- id: unknown-field
+  severity: warning
+  title: The API server drops an unknown field
+  why: Client-side apply accepts the object, but the field has no effect. Server-side apply refuses it, and so does a rebuild with Argo CD.
+  fix: Correct the name or the place of the field, or remove it.
 - id: unquoted-number
   severity: warning
   title: Flux changes an unquoted value in a kustomization

@@ -4,11 +4,16 @@ import (
 	"fmt"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/validation"
+
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/check/images"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 )
 
 // invalidObjects reports Input.Invalid. Without keys, a rendering lacks the values that are encrypted or in a Secret.
@@ -29,6 +34,28 @@ func invalidObjects(c *checker) {
 		}
 		c.report(it, f)
 	}
+}
+
+// probePorts finds probes that name a port which their container lacks. The kubelet discards the error of such a probe, so
+// it never succeeds, and a liveness probe never fails. A number proves nothing, because a program can listen on any port.
+func probePorts(c *checker) {
+	for _, w := range c.workloads {
+		for _, x := range containers(w) {
+			names := kinds.Path("ports.name").Strings(x.raw)
+			for _, at := range awaitedPorts {
+				port := nested.String(x.raw, at.Fields()...)
+				isName := validation.IsValidPortName(port) == nil && !envsubst.HasPlaceholder([]any{port, x.raw["ports"]})
+				if isName && w.ID.Group == "apps" && !contains(names, port) {
+					c.report(w.Item, finding{rule: "missing-port", subject: x.name,
+						message: fmt.Sprintf("%s of {} has no port named %s, which its %s uses", x.name, port, at.Fields()[0])})
+				}
+			}
+		}
+	}
+}
+
+var awaitedPorts = []kinds.Path{
+	"readinessProbe.httpGet.port", "readinessProbe.tcpSocket.port", "startupProbe.httpGet.port", "startupProbe.tcpSocket.port",
 }
 
 // keyed is a list that server-side apply merges by keys, and in which the API server itself accepts a key twice.
@@ -75,8 +102,12 @@ func repeated(c *checker, it *item, of map[string]any, k keyed, who string) {
 			seen[key] = true
 			continue
 		}
-		c.report(it, finding{rule: "duplicate-list-key", subject: who + " " + k.field + " " + key,
-			message: fmt.Sprintf("%s of %s has %s twice in %s", who, it.ID, key, k.field)})
+		f := finding{rule: "duplicate-list-key", subject: who + " " + k.field + " " + key,
+			message: fmt.Sprintf("%s of %s has %s twice in %s", who, it.ID, key, k.field)}
+		if flux.Defines(c.units[it.Origin.Unit].Definition.GroupKind()) && !it.EffectiveRules().ClientSide {
+			f.gap = fluxTool.stuck()
+		}
+		c.report(it, f)
 	}
 }
 
@@ -91,22 +122,16 @@ const (
 // sizes reports objects that are too large for etcd or for client-side apply.
 func sizes(c *checker) {
 	for _, it := range c.Items {
-		size := encodedSize(it.Raw)
+		size, rules := encodedSize(it.Raw), it.EffectiveRules()
 		switch {
 		case size > etcdBytes:
 			c.report(it, finding{rule: "object-too-large", message: fmt.Sprintf(
 				"%s has %d KiB, more than the %d KiB that an API server stores", it.ID, size>>10, etcdBytes>>10)})
-		case size > annotationBytes && appliedClientSide(c, it):
+		case size > annotationBytes && rules.ClientSide && rules.Manager == argocd.Manager:
 			c.report(it, finding{rule: "last-applied-too-large", gap: argoTool.stuck(), message: fmt.Sprintf(
 				"%s has %d KiB, too large for the annotation of client-side apply", it.ID, size>>10)})
 		}
 	}
-}
-
-// appliedClientSide reports whether Argo CD writes an object with client-side apply.
-func appliedClientSide(c *checker, it *item) bool {
-	by := c.definitionOf(it)
-	return by != nil && by.Is(index.Application) && argocd.KeepsLastApplied(by.Object, it.Object)
 }
 
 // encodedSize returns the size of a value as JSON, apart from rare escapes. Encoding large CRDs would take most of lint's time.

@@ -49,14 +49,11 @@ func containers(w *workload) []container {
 	return out
 }
 
-// replicas returns the minimum number of pods. It is 1 for a DaemonSet, because the number of
-// nodes is unknown.
+// replicas returns the minimum number of pods that stay. It is 1 for a DaemonSet, because the number of
+// nodes is unknown. The pods of Jobs end, and then no longer count for a quota.
 func replicas(w *workload) int64 {
-	switch w.ID.Kind {
-	case "CronJob":
+	if w.ID.Group == index.Job.Group {
 		return 0
-	case "Job":
-		return max(1, min(nested.Int(w.Spec, 1, "parallelism"), nested.Int(w.Spec, 1, "completions")))
 	}
 	return nested.Int(w.Spec, 1, "replicas")
 }

@@ -3,7 +3,6 @@ package validate
 import (
 	"cmp"
 	"encoding/json"
-	"maps"
 
 	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -25,11 +24,11 @@ import (
 // is parsed when an object first needs it, because most kinds of a large operator are not used.
 type definitions struct {
 	written map[schema.GroupKind]manifests.CRD
-	read    map[schema.GroupVersionKind]managedfields.TypeConverter
+	read    map[schema.GroupVersionKind]*typed.ParseableType
 }
 
 func definitionsIn(objects []manifests.Object) *definitions {
-	d := &definitions{written: map[schema.GroupKind]manifests.CRD{}, read: map[schema.GroupVersionKind]managedfields.TypeConverter{}}
+	d := &definitions{written: map[schema.GroupKind]manifests.CRD{}, read: map[schema.GroupVersionKind]*typed.ParseableType{}}
 	for _, o := range objects {
 		if o.GroupVersionKind() != apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinition") {
 			continue
@@ -45,7 +44,7 @@ func definitionsIn(objects []manifests.Object) *definitions {
 
 // of returns the schema of a kind and version. It returns nil if the manifests do not define it
 // or the schema allows unknown fields.
-func (d *definitions) of(gvk schema.GroupVersionKind) managedfields.TypeConverter {
+func (d *definitions) of(gvk schema.GroupVersionKind) *typed.ParseableType {
 	content := d.written[gvk.GroupKind()].Schema(gvk.Version)
 	if content == nil {
 		return nil
@@ -59,8 +58,8 @@ func (d *definitions) of(gvk schema.GroupVersionKind) managedfields.TypeConverte
 		p = parseSchema(gvk, content)
 		parsedSchemas.Add(key, p)
 	}
-	d.read[gvk] = p.converter
-	return p.converter
+	d.read[gvk] = p.kind
+	return p.kind
 }
 
 type schemaKey struct {
@@ -69,8 +68,8 @@ type schemaKey struct {
 }
 
 type parsedSchema struct {
-	// converter is nil if the schema is invalid. The API server reports that for the definition.
-	converter managedfields.TypeConverter
+	// kind is nil if the schema is invalid. The API server reports that for the definition.
+	kind *typed.ParseableType
 	// size is that of the schema as JSON, which is about its memory when it is parsed.
 	size int
 }
@@ -85,14 +84,12 @@ func (d *definitions) check(o manifests.Object) string {
 	if by == nil {
 		return ""
 	}
-	own := maps.Clone(o.Object)
-	delete(own, "metadata") // definitions do not include it, because it is the same for all kinds
-	parse := func(object map[string]any) error {
-		_, err := by.ObjectToTyped(&unstructured.Unstructured{Object: object}, typed.AllowDuplicates)
-		return err
-	}
-	common := parserOf(schema.GroupVersionKind{Version: "v1", Kind: "ConfigMap"}, builtin.Release)
-	return cmp.Or(check(parse, own, true), check(common, map[string]any{"metadata": o.Object["metadata"]}, true))
+	return cmp.Or(check(*by, o.Object, true), check(commonType(), map[string]any{"metadata": o.Object["metadata"]}, true))
+}
+
+// commonType returns a type with the metadata that all kinds have.
+func commonType() typed.ParseableType {
+	return typeOf(schema.GroupVersionKind{Version: "v1", Kind: "ConfigMap"}, builtin.Release)
 }
 
 // parseSchema returns the schema of one version in the form that server-side apply uses.
@@ -116,10 +113,17 @@ func parseSchema(gvk schema.GroupVersionKind, content map[string]any) parsedSche
 	for _, common := range []string{"apiVersion", "kind"} { // they are optional in a definition
 		model.Properties[common] = *spec.StringProperty()
 	}
+	model.Properties["metadata"] = spec.Schema{} // it allows anything, because commonType has its fields
 	model.AddExtension("x-kubernetes-group-version-kind", []any{map[string]any{"group": gvk.Group, "version": gvk.Version, "kind": gvk.Kind}})
 	c, err := managedfields.NewTypeConverter(map[string]*spec.Schema{"object": model}, false)
 	if err != nil {
 		return parsedSchema{}
 	}
-	return parsedSchema{converter: c, size: len(raw)}
+	sample := &unstructured.Unstructured{}
+	sample.SetGroupVersionKind(gvk)
+	value, err := c.ObjectToTyped(sample) // the converter gives its schema away only with a value
+	if err != nil {
+		return parsedSchema{}
+	}
+	return parsedSchema{kind: &typed.ParseableType{Schema: value.Schema(), TypeRef: value.TypeRef()}, size: len(raw)}
 }

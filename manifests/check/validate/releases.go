@@ -96,7 +96,7 @@ func checkRelease(o manifests.Object, kind *builtin.Kind, release string) string
 	gvk := o.GroupVersionKind()
 	in := func(release string) string {
 		_, supported := builtin.Minor(release)
-		return check(parserOf(gvk, release), o.Object, supported && slices.Contains(kind.Versions(release), gvk.Version))
+		return check(typeOf(gvk, release), o.Object, supported && slices.Contains(kind.Versions(release), gvk.Version))
 	}
 	wrong := in(release)
 	for minor := builtin.Newest; wrong != "" && minor >= builtin.Oldest; minor-- {
@@ -107,16 +107,12 @@ func checkRelease(o manifests.Object, kind *builtin.Kind, release string) string
 	return wrong
 }
 
-// parserOf uses the schemas of the nearest supported release, or of builtin.Release if the release is unknown.
-func parserOf(gvk schema.GroupVersionKind, release string) parser {
+// typeOf uses the schemas of the nearest supported release, or of builtin.Release if the release is unknown.
+func typeOf(gvk schema.GroupVersionKind, release string) typed.ParseableType {
 	minor, _ := builtin.Minor(release)
 	if minor == 0 {
 		minor, _ = builtin.Minor(builtin.Release)
 	}
 	group, _, _ := strings.Cut(cmp.Or(gvk.Group, "core"), ".")
-	of := typed.ParseableType{Schema: schemas[minor](), TypeRef: typeRef("." + group + "." + gvk.Version + "." + gvk.Kind)}
-	return func(object map[string]any) error {
-		_, err := of.FromUnstructured(object, typed.AllowDuplicates)
-		return err
-	}
+	return typed.ParseableType{Schema: schemas[minor](), TypeRef: typeRef("." + group + "." + gvk.Version + "." + gvk.Kind)}
 }

@@ -46,17 +46,15 @@ func Schemas(objects []manifests.Object, release string) []error {
 	return faults
 }
 
-// parser compares an object with its schema. It allows duplicate list entries: server-side apply rejects
-// them, but the object is then sent with create.
-type parser func(object map[string]any) error
-
-// check returns what is wrong with an object, or an empty string if it is valid.
+// check returns what is wrong with an object, or an empty string if it is valid. It allows duplicate list entries:
+// server-side apply rejects them, but the object is then sent with create.
 //
 // Foreign text: the validation errors of structured-merge-diff have only a path and a message.
-func check(parse parser, object map[string]any, fields bool) string {
+func check(of typed.ParseableType, object map[string]any, fields bool) string {
 	sent := maps.Clone(object)
 	delete(sent, "status") // the status is not sent
-	all, ok := errors.AsType[typed.ValidationErrors](parse(sent))
+	_, err := of.FromUnstructured(sent, typed.AllowDuplicates)
+	all, ok := errors.AsType[typed.ValidationErrors](err)
 	if !ok {
 		return "" // other errors mean that the version of the kind is unknown
 	}

@@ -44,6 +44,7 @@ func (x *expansion) finish() error {
 			rules.Write = manifests.WriteApply // after a create, Argo CD could not remove a field
 		}
 		rules.Manager, rules.SelfHealed = Manager, policy.automatic() && policy.Automated.SelfHeal
+		rules.ClientSide = KeepsLastApplied(x.object, *o)
 		var known []manifests.IgnoredFields // fields that differ in each rendering
 		if o.Rules != nil {
 			known = o.Rules.Ignore

@@ -137,11 +137,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 		*e.outline = outlineOf(r.def, chart)
 		return &Expansion{}, nil
 	}
-	x, err := r.release(spec, request, chart)
-	if err == nil && !r.serverSide(spec.Install) {
-		e.dropUnknownFields(x)
-	}
-	return x, err
+	return r.release(spec, request, chart)
 }
 
 // unrendered converts the error of a chart.
@@ -224,7 +220,7 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 			rules = *all[i].Rules
 		}
 		rules.Manager, rules.NotAwaited = helmManager, spec.Install.skipsWait(all[i].ID(), rules.Hook != nil)
-		rules.Timeout = cmp.Or(rules.Timeout, timeout)
+		rules.Timeout, rules.ClientSide = cmp.Or(rules.Timeout, timeout), !r.serverSide(spec.Install)
 		all[i].Rules = &rules
 	}
 	if err := r.healthExprs(all, spec.HealthCheckExprs); err != nil {
@@ -257,17 +253,6 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 		x.Implied = []manifests.Object{r.namespace(request.Namespace)}
 	}
 	return x, nil
-}
-
-// dropUnknownFields does what the API server does when Helm creates built-in kinds without server-side apply.
-func (e *Expander) dropUnknownFields(x *Expansion) {
-	for i, o := range x.Objects {
-		o.Unstructured = o.DeepCopy()
-		if e.retype(o) {
-			x.Objects[i] = o
-			x.Warnings = append(x.Warnings, manifests.Warningf("%s: the API server drops the unknown fields of %s", o.Origin, o.ID()))
-		}
-	}
 }
 
 // drifting excludes what Flux does not correct on the cluster: the fields that the release lists,

@@ -2,10 +2,14 @@ name: Envoy Gateway
 source: github.com/envoyproxy/gateway
 controllers:
   - images: [envoyproxy/gateway]
+    createsNoOthers: true # than those of the proxies that it starts
     creates:
       - kind: Secret
         names: [envoy-gateway]
-        when: spec.template.spec.containers.exists(c, 'certgen' in c.?command.orValue([]) + c.?args.orValue([]))
+        when: &certgen spec.template.spec.containers.exists(c, 'certgen' in c.?command.orValue([]) + c.?args.orValue([]))
+      - {kind: Secret, names: [envoy], when: *certgen}
+      - {kind: Secret, names: [envoy-oidc-hmac], when: *certgen}
+      - {kind: Secret, names: [envoy-rate-limit], when: *certgen}
 kinds:
   - match: [EnvoyProxy.gateway.envoyproxy.io]
     drill:

@@ -14,6 +14,10 @@ platforms:
     ingressClasses: [traefik]
     words: [rke2]
     rivals: [talos, kubeadm, kubespray]
+  # Before 1.37, these kinds come only with the packaged Traefik, which many turn off. It serves them after a HelmChartConfig.
+  - name: K3s
+    groups: [helm.cattle.io]
+    alsoGroups: [gateway.networking.k8s.io]
 kinds:
   - match: [HelmChart.helm.cattle.io]
     package: "{spec.chart}"

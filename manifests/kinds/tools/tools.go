@@ -28,6 +28,8 @@ type Tool struct {
 	// deploy to others. A tool has both or neither.
 	Namespace *regexp.Regexp `json:"namespace"`
 	Elsewhere *regexp.Regexp `json:"elsewhere"`
+	// Chart finds the chart of each release, in its group. It is only for a tool that deploys nothing else.
+	Chart *regexp.Regexp `json:"chart"`
 	// Owns is the directory, relative to that of the file, whose manifests only the tool can render. It is optional.
 	Owns string `json:"owns"`
 	// Outputs are the usual names of a directory in which users commit what the tool generates.
@@ -73,11 +75,22 @@ func (t *Tool) Namespaces(content []byte) []string {
 	if t == nil || t.Namespace == nil || t.Elsewhere == nil || t.Elsewhere.Match(content) {
 		return nil
 	}
-	namespaces := []string{"default"}
-	for _, match := range t.Namespace.FindAllSubmatch(content, -1) {
-		namespaces = append(namespaces, string(match[1]))
+	return append([]string{"default"}, groups(t.Namespace, content)...)
+}
+
+// Charts returns the addresses of the charts that a file of the tool installs; nil if it can deploy anything else.
+func (t *Tool) Charts(content []byte) []string {
+	if t.Chart == nil {
+		return nil
 	}
-	return namespaces
+	return groups(t.Chart, content)
+}
+
+func groups(pattern *regexp.Regexp, content []byte) (all []string) {
+	for _, match := range pattern.FindAllSubmatch(content, -1) {
+		all = append(all, string(match[1]))
+	}
+	return all
 }
 
 func endsWith(name, pattern string) bool {

@@ -3,7 +3,9 @@
   files: [helmfile*.y*ml, helmfile*.gotmpl, "*.helmfile.y*ml", "helmfile.d/*"]
   contains: '\bchart"?:|(?m)^(helmfiles|bases):\s+(-|\[\S)'
   namespace: '\bnamespace"?:\s*["'']?([a-z0-9-]+)'
-  elsewhere: '(?m)^[^#\n]*\b(helmfiles|bases|hooks)"?:|\bnamespace"?:\s*["'']?[a-z0-9-]*[{*&]'
+  # The team's own charts often have objects in other namespaces than that of their release.
+  elsewhere: '(?m)^[^#\n]*\b(helmfiles|bases|hooks)"?:|\bnamespace"?:\s*["'']?[a-z0-9-]*[{*&]|\bchart"?:\s*["'']?(\.|charts/)'
+  chart: '\bchart"?:\s*["'']?([^\s"'',}]*)'
   command: helmfile template --include-crds
 - name: Helmwave
   files: [helmwave.y*ml, helmwave.y*ml.tpl]
@@ -62,7 +64,7 @@
   contains: '(?m)(^\s*resource\s+|"resource"\s*:(?s:.*))"(helm_release|kubectl_manifest|kustomization_resource|kubernetes_(manifest|deployment|stateful_set|daemon_?set|cron_job))'
   # Any name counts, because it can be that of a kubernetes_namespace.
   namespace: '\bname(?:space)?\s*=\s*"([a-z0-9-]+)"'
-  elsewhere: '"resource"|kubectl_manifest|kustomization_resource|kubernetes_manifest|\bnamespace\s*=\s*([^"\s]|"[^"]*\$)'
+  elsewhere: '"resource"|kubectl_manifest|kustomization_resource|kubernetes_manifest|\bnamespace\s*=\s*([^"\s]|"[^"]*\$)|\bchart\s*=\s*"(\.|\$\{path)'
 - name: Ansible
   files: ["*.yaml", "*.yml"]
   word: '.helm:'
