@@ -1,6 +1,6 @@
 #!/bin/sh
-# The alerts with promtool, and the notifications with the packages of Slack, Microsoft and PagerDuty and with Debian's
-# Alertmanager. It needs Node.js, npm and apt, and installs nothing outside of bin/ and a temporary directory.
+# The alerts and the queries of the dashboard with promtool, and the notifications with the packages of Slack, Microsoft and
+# PagerDuty and with Debian's Alertmanager. It needs Node.js, npm and apt, and installs nothing outside of bin/ and a temporary directory.
 set -eu
 root=$PWD
 suite=$root/e2e/real/monitoring
@@ -14,6 +14,9 @@ server=
 trap '[ -z "$server" ] || kill "$server" 2>/dev/null || true; wait; rm -rf "$work"' EXIT
 trap 'exit 1' INT TERM
 cd "$work"
+
+node "$suite/dashboard.cjs" "$root/deploy/dashboards/refloat.json" >dashboard.test.yaml
+"$root/bin/promtool" test rules dashboard.test.yaml
 
 cp "$suite"/package*.json "$suite"/check.cjs .
 npm ci --silent --ignore-scripts --no-audit --no-fund
