@@ -116,6 +116,14 @@ func (v *visit) signIn(secret, next string) error {
 	return v.redirect(next, "")
 }
 
+// formWasLost answers at the address of a button, to which a proxy returns after a sign-in, without the form.
+func formWasLost(v *visit) error {
+	back, _, _ := strings.CutLast(v.r.URL.Path, "/")
+	v.w.Header().Set("Allow", http.MethodPost)
+	f := failure{Message: "you may have had to sign in first. Go back, and press the button again.", Back: back}
+	return v.show(http.StatusMethodNotAllowed, "error", page{Title: "Nothing was changed", Body: f})
+}
+
 func signOut(v *visit) error {
 	v.site.viewers.Remove(sha256.Sum256([]byte(v.secret())))
 	v.dropCookie(secretCookie)

@@ -14,6 +14,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"strings"
 	"sync"
 	"time"
 
@@ -174,6 +175,9 @@ func (s *site) handler() http.Handler {
 		"POST /runs/{namespace}/{name}/reject":   reject,
 	} {
 		mux.Handle(pattern, s.signedIn(view))
+		if path, ok := strings.CutPrefix(pattern, "POST "); ok {
+			mux.Handle("GET "+path, s.signedIn(formWasLost))
+		}
 	}
 	return withHeaders(http.NewCrossOriginProtection().Handler(http.MaxBytesHandler(mux, maxForm)))
 }

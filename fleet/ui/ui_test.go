@@ -105,7 +105,7 @@ func TestLocalPage(t *testing.T) {
 		send(t, page, path, form, bearer(key, "Sec-Fetch-Site", "cross-site")...).expect(t, "another site at "+path, http.StatusForbidden, "")
 		send(t, page, path, form, bearer(key, "Sec-Fetch-Site", "same-site")...).expect(t, "another port at "+path, http.StatusForbidden, "")
 		send(t, page, path, form, bearer(key, "Origin", "http://example.com")...).expect(t, "an old browser at "+path, http.StatusForbidden, "")
-		send(t, page, path+"?"+form.Encode(), nil, bearer(key)...).expect(t, "a link to "+path, http.StatusMethodNotAllowed, "")
+		send(t, page, path+"?"+form.Encode(), nil, bearer(key)...).expect(t, "a link to "+path, http.StatusMethodNotAllowed, "Nothing was changed")
 	}
 	const approve, snooze, refused = "/runs/local/staging-rebuild/approve", "/plans/local/dev-eu/snooze", http.StatusUnprocessableEntity
 	valid := actions(namespace)[approve]

@@ -53,7 +53,8 @@ ui:
     # A Secret with the entries client-secret and cookie-secret. For the second: openssl rand -hex 16
     secret: ""
     image: quay.io/oauth2-proxy/oauth2-proxy:v7.15.6
-    # Additional flags, such as "--scope=openid email groups offline_access".
+    # Additional flags, such as "--scope=openid email groups offline_access". Some providers need these scopes to put
+    # groups into the ID token, and to give a refresh token. Without one, users reload the page when the ID token expires.
     args: []
   # Sends the host of url to the proxy.
   ingress:

@@ -5,8 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/go-logr/logr"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -40,6 +42,8 @@ type Options struct {
 	Audit bool
 	// Bare starts only etcd and the API server, for tests that need no controller of Kubernetes.
 	Bare bool
+	// APIServerFlags are added to the flags of the API server.
+	APIServerFlags []string
 }
 
 // writesOnly is an audit policy for writes, without bodies.
@@ -81,6 +85,11 @@ func (p *Plane) start(ctx context.Context, binaries assets.Binaries, o Options) 
 	if o.Audit {
 		options.AuditPolicy = []byte(writesOnly)
 	}
+	if len(o.APIServerFlags) > 0 {
+		if err := p.addFlags(&options.Binaries, "kube-apiserver", o.APIServerFlags); err != nil {
+			return err
+		}
+	}
 	plane, err := controlplane.Start(ctx, options)
 	if err != nil {
 		return fmt.Errorf("start a control plane: %w", err)
@@ -90,6 +99,17 @@ func (p *Plane) start(ctx context.Context, binaries assets.Binaries, o Options) 
 		return err
 	}
 	return addNodes(ctx, p.Config, o.Nodes)
+}
+
+// addFlags replaces a component with a script that adds flags, because the product has no use for such an option.
+func (p *Plane) addFlags(binaries *assets.Binaries, component string, flags []string) error {
+	path := filepath.Join(p.dir, component)
+	script := fmt.Sprintf("#!/bin/bash\nexec -a %s '%s' \"$@\" '%s'\n", component, binaries.Component(component), strings.Join(flags, "' '"))
+	components := map[assets.Name]string{}
+	maps.Copy(components, binaries.Components)
+	components[assets.Name(component)] = path
+	binaries.Components = components
+	return os.WriteFile(path, []byte(script), 0o700) //nolint:gosec // It is a program.
 }
 
 // awaitDefaults waits for the objects that Kubernetes creates after its start, so that the first test

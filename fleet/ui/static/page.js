@@ -15,8 +15,9 @@ function busy() {
 async function update() {
   let problem = "";
   try {
-    // A proxy redirects to its sign-in when the session has ended.
-    const response = await fetch(location.href, { redirect: "manual", signal: AbortSignal.timeout(35000) });
+    // A proxy starts a sign-in when the session has ended, which would displace those of other tabs. For JSON, oauth2-proxy does not.
+    const headers = { Accept: "text/html, application/json" };
+    const response = await fetch(location.href, { headers, redirect: "manual", signal: AbortSignal.timeout(35000) });
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
     if (!response.ok) {
       problem = page.getElementById("error")?.textContent ?? "Reload it.";
@@ -61,10 +62,15 @@ document.addEventListener("click", async ({ target }) => {
 });
 
 // A double click must not start two runs.
-let sent = false;
+let sent = "";
 document.addEventListener("submit", (event) => {
   if (event.target.method !== "post") return;
   if (sent) event.preventDefault();
-  sent = true;
+  sent = event.target.action;
 });
-addEventListener("pageshow", () => (sent = false));
+addEventListener("pageshow", () => (sent = ""));
+
+// The CSP keeps a form from following a proxy to its sign-in, so the button would do nothing. A link may follow it.
+document.addEventListener("securitypolicyviolation", ({ effectiveDirective }) => {
+  if (sent && effectiveDirective === "form-action") location.assign(sent);
+});

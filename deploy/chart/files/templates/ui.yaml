@@ -91,10 +91,15 @@ spec:
             - --code-challenge-method=S256
             - --insecure-oidc-skip-nonce=false
             - --skip-provider-button
+            # The default, force, asks the provider to show its consent form at every sign-in.
+            - --approval-prompt=auto
             # The management cluster decides what each user may see and do.
             - --email-domain=*
             - --cookie-name=__Host-refloat-sso
             - --cookie-samesite=lax
+            # Otherwise, each tab that waits for the sign-in makes that of the one before it fail.
+            - --cookie-csrf-per-request
+            - --cookie-csrf-per-request-limit=8
             # ID tokens can expire after five minutes.
             - --cookie-refresh=2m
             # The ID token replaces the header of the browser. The page reads no other header about the user.
