@@ -154,7 +154,7 @@ func assertReportsWhatItChanged(t *testing.T, id string) {
 	t.Helper()
 	out := box.must(t, "report", id, "-n", "default", "-v").stdout
 	for _, want := range []string{
-		"Drill of plan default/teeth-file-", ": Succeeded\n", "Deployment.apps external-dns/external-dns has 0 replicas (KnownController)",
+		"Drill of plan default/teeth-file-", ": Succeeded (simulated)\n", "Deployment.apps external-dns/external-dns has 0 replicas (KnownController)",
 		"ClusterIssuer.cert-manager.io letsencrypt is self-signed (Certificates)", "CronJob.batch web/charge is suspended (CronJob)",
 		"NetworkPolicy.networking.k8s.io web/refloat-drill-egress is added (Guard)",
 	} {

@@ -62,7 +62,7 @@ func (r *Report) LostWritesRow() Row {
 	row := Row{Name: "lost writes", Value: recovery.LostWrites(r.Data.Status())}
 	switch o := r.DataObjective; {
 	case o != nil && o.Met:
-		row.Note, row.Rating = "objective "+Seconds(o.LostWritesSeconds)+": met", Good
+		row.Note, row.Rating = met(r, "objective "+Seconds(o.LostWritesSeconds))
 	case o != nil:
 		row.Value, row.Note, row.Rating = cmp.Or(row.Value, "unknown"), "objective "+Seconds(o.LostWritesSeconds)+": missed", Bad
 	case row.Value != "" && r.Data.LostWrites == nil:

@@ -187,13 +187,21 @@ func (r *Report) recoveryTimeRow() Row {
 	objective := "objective " + Seconds(r.Objective.RecoveryTimeSeconds)
 	switch {
 	case r.RecoveryTimeSeconds != nil && r.Objective.Met:
-		row.Note, row.Rating = objective+": met", Good
+		row.Note, row.Rating = met(r, objective)
 	case r.RecoveryTimeSeconds != nil:
 		row.Note, row.Rating = objective+": missed", Bad
 	case r.FinishedAt != nil && r.Operation != v1beta1.OperationTeardown:
 		row.Value, row.Note, row.Rating = "not recovered", objective, Bad
 	}
 	return row
+}
+
+// met returns the note and the rating for an objective that a run has met. A simulation is no evidence for a real cluster.
+func met(r *Report, objective string) (string, Rating) {
+	if r.Simulated {
+		return objective + ": met in a simulation", Warning
+	}
+	return objective + ": met", Good
 }
 
 // timestamp returns a time in RFC 3339 and UTC; empty for nil.

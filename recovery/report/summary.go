@@ -86,7 +86,7 @@ func FurtherNotes(r *Report) []string {
 	return slices.DeleteFunc(slices.Clone(r.Notes), func(note string) bool { return slices.Contains(shown, note) })
 }
 
-// resultOf never calls a run that missed an objective a plain success.
+// resultOf never calls a run that missed an objective, or was simulated, a plain success.
 func resultOf(r *Report) Row {
 	past := r.Past()
 	row := Row{Name: "result", Value: cmp.Or(past.How(), "not finished"), Rating: Warning}
@@ -95,6 +95,8 @@ func resultOf(r *Report) Row {
 		row.Value = strings.TrimSpace(string(states.Missed) + " " + strings.Join(missed, " and "))
 	case len(missed) > 0:
 		row.Value += ", missed " + strings.Join(missed, " and ")
+	case r.Result == v1beta1.ResultSucceeded && r.Simulated:
+		row.Note = "simulated"
 	case r.Result == v1beta1.ResultSucceeded:
 		row.Rating = Good
 	case r.Result == v1beta1.ResultFailed && past.Ending == "":
@@ -168,9 +170,6 @@ func rtoOf(r *Report) Row {
 	}
 	if r.RecoveryTimeSeconds == nil && r.Past().Ending != "" { // the run did not get to try
 		row.Value, row.Rating = "", ""
-	}
-	if r.Simulated && row.Rating == Good {
-		row.Note, row.Rating = row.Note+" in a simulation", Warning
 	}
 	return Row{Name: "RTO (recovery time)", Value: cmp.Or(row.Value, notMeasured), Note: cmp.Or(row.Note, noObjective), Rating: row.Rating}
 }

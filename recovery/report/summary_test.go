@@ -90,7 +90,7 @@ func TestSummary(t *testing.T) {
 			r.Data.Proofs = []data.Proof{{Name: "orders/count"}, {Name: "shop/count", Before: map[string]string{"rows": "3"}}}
 		}, []string{"The contents of 1 restored volume were not compared"}},
 		"a simulation": {func(r *Report) { r.Objective = &Objective{RecoveryTimeSeconds: 120, Met: true} },
-			[]string{"Succeeded This was a simulation", "(objective 2m: met in a simulation)"}},
+			[]string{"Succeeded (simulated) This was a simulation", "(objective 2m: met in a simulation)"}},
 		"real nodes": {func(r *Report) { r.Simulated, r.Objective = false, &Objective{RecoveryTimeSeconds: 120, Met: true} },
 			[]string{"Succeeded This drill does not show that data can be recovered.", "(objective 2m: met)"}},
 		"dropped findings": {func(r *Report) { r.Verification.NotProvable = 1 << 40 }, []string{"objects could not be proven."}},

@@ -14,7 +14,7 @@ const nameColumns = 17
 // WriteText writes the summary as text for the terminal.
 func (s *Summary) WriteText(w io.Writer) error {
 	var b bytes.Buffer
-	wrap(&b, "", s.Title+": "+s.Result.Value)
+	wrap(&b, "", s.Title+": "+s.Result.Text())
 	b.WriteString("\n")
 	wrap(&b, "", s.Scope)
 	if len(s.Objectives) > 0 {

@@ -68,6 +68,19 @@ func TestPageContent(t *testing.T) {
 	}
 }
 
+func TestSimulationIsNoPlainSuccess(t *testing.T) {
+	r := reporttest.Report(3)
+	r.Simulated = true
+	r.History = []report.Past{r.Past()}
+	page := render(t, r)
+	if !strings.Contains(page, `<span class="badge warn">Succeeded (simulated)</span>`) {
+		t.Error("the badge does not say that the run was simulated")
+	}
+	if plain := regexp.MustCompile(`.{20} met[)<]`).FindString(page); plain != "" {
+		t.Errorf("this does not mention the simulation: %s", plain)
+	}
+}
+
 // TestUntrustedTextIsEscaped puts markup into every text of a report. The page must not contain
 // elements or attributes that are not in the template.
 func TestUntrustedTextIsEscaped(t *testing.T) {

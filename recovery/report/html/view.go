@@ -35,7 +35,7 @@ const (
 func viewOf(r *report.Report, budget int) *view {
 	summary := report.SummaryOf(r)
 	v := &view{
-		Title: summary.Title + ": " + summary.Result.Value, Style: Sheet(), R: r, Summary: summary, Notes: report.FurtherNotes(r),
+		Title: summary.Title + ": " + summary.Result.Text(), Style: Sheet(), R: r, Summary: summary, Notes: report.FurtherNotes(r),
 		Path: r.Path(), Gates: r.SlowestGates(maxGates), Loss: lossOf(r.Loss),
 	}
 	if v.Path != nil {

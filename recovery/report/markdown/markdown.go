@@ -39,7 +39,7 @@ func Write(w io.Writer, r *report.Report) error {
 }
 
 func summary(b *bytes.Buffer, s *report.Summary) {
-	fmt.Fprintf(b, "## %s: %s\n\n%s\n", code(s.Title), code(s.Result.Value), code(s.Scope))
+	fmt.Fprintf(b, "## %s: %s\n\n%s\n", code(s.Title), code(s.Result.Text()), code(s.Scope))
 	if len(s.Objectives) > 0 {
 		table(b, "Objectives", s.Objectives)
 	}
