@@ -166,3 +166,6 @@ type IgnoredFields struct {
 	// Managers lists field managers. All fields that they own are ignored.
 	Managers []string `json:"managers,omitempty"`
 }
+
+// NoSync is part of the warning about units whose tool the manifests do not install. A report has that fact only as a note.
+const NoSync = "the new cluster will not sync from Git"

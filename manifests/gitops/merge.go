@@ -188,7 +188,7 @@ func (m *merger) applicable(objects []manifests.Object, last attempts) (kept []m
 		awaited := a != nil && a.delegated != nil && m.cluster.state.operated(gk)
 		if t := m.tools.owner(gk); t != nil && !m.cluster.known(gk) && !awaited {
 			why := fmt.Sprintf("because the manifests do not install %[1]s; "+
-				"the workloads are applied, but the new cluster will not sync from Git until you add %[1]s", t.name())
+				"the workloads are applied, but %[2]s until you add %[1]s", t.name(), manifests.NoSync)
 			if t.name() == flux.Tool && m.cluster.known(index.FluxKustomization) {
 				why = "because the Flux in the manifests has no controller for this kind; " +
 					"add it (for images: flux bootstrap --components-extra=image-reflector-controller,image-automation-controller)"

@@ -49,9 +49,6 @@ func (r *Report) Rows() []Row {
 		cluster.Note = "simulated: no container ran"
 	}
 	first := []Row{{Name: "run", Value: r.Run}, cluster}
-	if c := r.AsBefore; c != nil {
-		first = append(first, Row{Name: "runs as before", Value: asBefore[c.Status], Note: c.Message})
-	}
 	return slices.Concat(filled(first), r.RequestRows(), r.SourceRows(), r.ResultRows(), r.DataRows())
 }
 
@@ -121,10 +118,13 @@ func (r *Report) SourceRows() []Row {
 	return filled(append(rows, r.Exposure.Rows()...))
 }
 
-// ResultRows have the recovery time, the downtime, the lost writes, the change since the last comparable run, the
-// checks and hooks, and the cleanup.
+// ResultRows have the recovery time, the downtime, the lost writes, the comparison with the cluster before, the change
+// since the last comparable run, the checks and hooks, and the cleanup.
 func (r *Report) ResultRows() []Row {
 	rows := []Row{r.recoveryTimeRow(), r.downtimeRow(), r.LostWritesRow()}
+	if c := r.AsBefore; c != nil {
+		rows = append(rows, Row{Name: "runs as before", Value: asBefore[c.Status], Note: c.Message})
+	}
 	if c := r.Changed(); c != nil {
 		row := Row{
 			Name:  "time difference",

@@ -15,6 +15,7 @@ import (
 // The limits that keep a summary on one printed page. Texts are in bytes.
 const (
 	maxUser, maxLine, maxParagraph = 80, 160, 300
+	maxShort                       = 60
 	maxNamed, maxNotes             = 5, 2
 )
 
@@ -245,6 +246,9 @@ func named(items []string, separator string) string {
 			break
 		}
 		first = longer
+	}
+	if left := items[len(first):]; len(left) == 1 && len(left[0]) <= maxShort { // counting it would save next to nothing
+		first = append(first, text.Line(left[0], maxShort))
 	}
 	return strings.Join(text.First(append(first, items[len(first):]...), len(first)), separator)
 }

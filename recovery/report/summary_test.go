@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
@@ -52,7 +54,8 @@ func TestDrillSaysThatNoDataWasRestored(t *testing.T) {
 		"RTO (recovery time) 1m10s (objective 1m: missed)", "RPO (lost data) not measured (no objective)",
 		"What was not tested data No backup was restored. Refloat did not restore 1 volume: orders/db.",
 		"!empty", "The drill added 1 of the 3, which are not from Git.", "The nodes were simulated", "No check tested", "The health of 1 object could not be proven: Job a/b.",
-		"suspended and never reached Git", "1 change: CronJob orders/bill is suspended.", "restrict connections",
+		"suspended and never reached Git", "3 changes, 1 of them to the workloads: CronJob orders/bill is suspended.",
+		"if the network enforces policies", "not compared with what ran before.",
 		"No approval was requested.", "This report is not signed.", "!critical path", "!digest")
 	if !slices.ContainsFunc(r.Deviations, func(d Deviation) bool { return d.Kind == "NotRestored" && d.Count == 1 }) {
 		t.Errorf("the deviations are %+v", r.Deviations)
@@ -106,6 +109,15 @@ func TestSummary(t *testing.T) {
 		"missed":          {func(r *Report) { r.Outcome = v1beta1.DrillMissed }, []string{"fleet/dev: Missed RTO", "!Succeeded"}},
 		"after an attack": {func(r *Report) { r.Exposure = &Exposure{Secrets: []ExposedSecret{{}}} }, []string{"1 Secret to rotate"}},
 		"from a point":    {func(r *Report) { r.Drilled, r.GitOpsSuspended = nil, true }, []string{"never reached Git"}},
+		"no snapshot": {func(r *Report) {
+			r.AsBefore = &metav1.Condition{Status: metav1.ConditionUnknown, Message: "there is no snapshot"}
+		},
+			[]string{"not compared with what ran before: there is no snapshot."}},
+		"as before": {func(r *Report) { r.AsBefore = &metav1.Condition{Status: metav1.ConditionTrue} }, []string{"!what ran before"}},
+		"no Flux": {func(r *Report) { r.Drilled, r.Notes = nil, []string{"a", "b", "but " + manifests.NoSync} },
+			[]string{"read but not applied, and the cluster does not sync from Git."}},
+		"open egress":     {func(r *Report) { r.Drilled[2].Object.Kind = "ValidatingAdmissionPolicy" }, []string{"!restrict connections"}},
+		"one more volume": {func(r *Report) { r.Volumes = strings.Fields("a b c d e f") }, []string{"6 volumes: a, b, c, d, e, f."}},
 		"approved": {func(r *Report) { r.RequestedBy, r.Approval = "ada", &Approval{By: "grace", At: &t0, Reason: "seen"} },
 			[]string{"requested by ada (monthly)", "approved by grace at 2026-11-23T09:00:00Z (seen)"}},
 		"signed":   {func(r *Report) { r.Attestation = []byte(envelope) }, []string{"Signed with key abc. The signature was not verified"}},

@@ -5,8 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
 
@@ -29,10 +33,11 @@ func untested(r *Report) (rows []Row) {
 		add("applications", text.Count(len(skipped), "check")+" could not run: "+named(skipped, ", ")+".")
 	}
 	add("health", untestedHealth(r.Verification))
+	add("comparison", untestedComparison(r))
 	add("GitOps", untestedGitOps(r))
 	add("drill changes", untestedByDrill(r))
-	if guardsOf(r) > 0 {
-		add("connections", "The drill added policies that restrict connections from the copy to other systems.")
+	if slices.ContainsFunc(r.Drilled, restrictsConnections) {
+		add("connections", "The drill added policies that restrict connections from the copy to other systems, if the network enforces policies.")
 	}
 	if len(r.Unread) > 0 {
 		add("sources", fmt.Sprintf("Charts or sources that could not be read, and were left out: %d.", len(r.Unread)))
@@ -122,6 +127,17 @@ func untestedHealth(v *Verification) string {
 	return sentence + ": " + named(names, ", ") + "."
 }
 
+func untestedComparison(r *Report) string {
+	const sentence = "The cluster was not compared with what ran before"
+	switch c := r.AsBefore; {
+	case c == nil && r.Verification != nil:
+		return sentence + "."
+	case c != nil && c.Status == metav1.ConditionUnknown:
+		return sentence + ": " + text.Line(c.Message, maxShort) + "."
+	}
+	return ""
+}
+
 // The rules of the drill profile that the summary treats separately.
 const ruleGitOps, ruleGuard = "GitOps", "Guard"
 
@@ -135,6 +151,11 @@ func guardsOf(r *Report) (count int) {
 	return count
 }
 
+// restrictsConnections is false for the guards against load balancers, which a drill with open egress has too.
+func restrictsConnections(c drill.Change) bool {
+	return c.Rule == ruleGuard && c.Object.Kind == "NetworkPolicy"
+}
+
 func untestedGitOps(r *Report) string {
 	suspended := r.GitOpsSuspended
 	for _, c := range r.Drilled {
@@ -145,6 +166,8 @@ func untestedGitOps(r *Report) string {
 		return "Flux or Argo CD was suspended and never reached Git, so its credentials and its sync were not tested."
 	case v != nil && v.UnprovenHandover != "":
 		return "The hand-over is not proven: " + text.Line(v.UnprovenHandover, maxLine)
+	case slices.ContainsFunc(r.Notes, func(note string) bool { return strings.Contains(note, manifests.NoSync) }):
+		return "The manifests do not install Flux or Argo CD, so its objects were read but not applied, and the cluster does not sync from Git."
 	}
 	return ""
 }
@@ -159,5 +182,9 @@ func untestedByDrill(r *Report) string {
 	if len(changes) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("To protect production, the drill made %s: %s.", text.Count(len(changes), "change"), named(changes, "; "))
+	made := text.Count(len(r.Drilled), "change") // as in the details
+	if len(changes) < len(r.Drilled) {
+		made += fmt.Sprintf(", %d of them to the workloads", len(changes))
+	}
+	return fmt.Sprintf("To protect production, the drill made %s: %s.", made, named(changes, "; "))
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
@@ -37,6 +39,8 @@ func Crowded() *report.Report {
 		r.Drilled = append(r.Drilled, drill.Change{Object: id, Rule: "KnownController", Change: "has 0 replicas"})
 		r.Verification.Details.NotProvable = append(r.Verification.Details.NotProvable, report.Finding{ID: id.String()})
 	}
+	r.Drilled = append(r.Drilled, drill.Change{Object: manifests.ID{Kind: "NetworkPolicy"}, Rule: "Guard"})
+	r.AsBefore = &metav1.Condition{Status: metav1.ConditionUnknown, Message: prose}
 	r.Deviations = append([]report.Deviation{{Kind: "NotAsBefore", What: prose}}, report.DeviationsOf(r)...)
 	return r
 }

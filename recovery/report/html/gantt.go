@@ -166,7 +166,7 @@ func (g *gantt) wave(label string, w report.Wave, s scale) {
 		return
 	}
 	row := g.row(label, 14, "dim")
-	title := fmt.Sprintf("%s: %d objects, %s", label, len(w.Objects), report.Seconds(to.Sub(from).Seconds()))
+	title := fmt.Sprintf("%s: %s, %s", label, text.Count(len(w.Objects), "object"), report.Seconds(to.Sub(from).Seconds()))
 	row.Bars = append(row.Bars, s.bar(from, to, partClass(report.PartGates), title, row))
 	row.Note = &note{X: px(s.x(to) + 5), Y: row.TextY, Label: text.Count(len(w.Objects), "object")}
 }

@@ -68,6 +68,14 @@ func TestPageContent(t *testing.T) {
 	}
 }
 
+func TestPageHasTheComparisonAndCountsOneObject(t *testing.T) {
+	r := reporttest.Report(1)
+	r.AsBefore = &metav1.Condition{Status: metav1.ConditionTrue}
+	if page := render(t, r); !strings.Contains(page, "runs as before</th><td>yes") || !strings.Contains(page, "wave 1: 1 object,") {
+		t.Error(page)
+	}
+}
+
 func TestSimulationIsNoPlainSuccess(t *testing.T) {
 	r := reporttest.Report(3)
 	r.Simulated = true
