@@ -54,7 +54,7 @@ func SummaryOf(r *Report) *Summary {
 	}
 	for _, section := range []Section{
 		{Title: "Result", Rows: findingsOf(r)},
-		{Title: "What was not tested", Rows: untested(r), Rating: Warning},
+		{Title: "What was not tested", Rows: Untested(r), Rating: Warning},
 		{Title: "Request, approval and signature", Rows: []Row{requesterOf(r), approverOf(r), signatureOf(r)}},
 	} {
 		if section.Rows = filled(section.Rows); len(section.Rows) > 0 {

@@ -14,8 +14,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/data"
 )
 
-// untested returns what a reader could take for proven, although the run did not try it. Data comes first.
-func untested(r *Report) (rows []Row) {
+// Untested returns what a reader could take for proven, although the run did not try it. Data comes first.
+func Untested(r *Report) (rows []Row) {
 	if r.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
@@ -42,7 +42,7 @@ func untested(r *Report) (rows []Row) {
 	if len(r.Unread) > 0 {
 		add("sources", fmt.Sprintf("Charts or sources that could not be read, and were left out: %d.", len(r.Unread)))
 	}
-	return rows
+	return filled(rows)
 }
 
 // notRestored returns the claims and databases of the manifests that are known to have got no data from a backup.

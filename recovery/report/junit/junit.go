@@ -1,5 +1,5 @@
 // Package junit renders a report as JUnit XML for CI systems. The test suites are the phases, each
-// wave, the verification, and the run's objective and cleanup.
+// wave, the verification, the run's objective and cleanup, and what was not tested.
 package junit
 
 import (
@@ -26,14 +26,32 @@ func Write(w io.Writer, r *report.Report) error {
 		suites = append(suites, wave(&r.Waves[i]))
 	}
 	if r.Verification != nil {
-		suites = append(suites, verification(r.Verification))
+		suites = append(suites, verification(r))
 	}
-	suites = append(suites, promises(r))
+	suites = append(suites, promises(r), untested(r))
 	var took junit.Seconds
 	if r.StartedAt != nil && r.FinishedAt != nil {
 		took = junit.Seconds(r.FinishedAt.Sub(*r.StartedAt).Seconds())
 	}
-	return junit.Write(w, fmt.Sprintf("refloat %s %s/%s", r.Operation, r.Namespace, r.Plan), took, suites...)
+	name := fmt.Sprintf("refloat %s %s/%s", r.Operation, r.Namespace, r.Plan)
+	return junit.Write(w, qualified(r, name), took, suites...)
+}
+
+// qualified marks a name in a simulation, because CI systems show nothing but the name of a test that has passed.
+func qualified(r *report.Report, name string) string {
+	if r.Simulated {
+		return name + " (simulated)"
+	}
+	return name
+}
+
+// untested returns a skipped test for each thing that the run did not test.
+func untested(r *report.Report) junit.Suite {
+	s := junit.Suite{Name: "not tested"}
+	for _, row := range report.Untested(r) {
+		s.Cases = append(s.Cases, junit.Case{Class: "refloat.not-tested", Name: row.Name, Skipped: &junit.Outcome{Message: row.Text()}})
+	}
+	return s
 }
 
 // phases returns one test for each phase. The test of the phase in which the run failed fails.
@@ -83,6 +101,7 @@ func properties(r *report.Report) []junit.Property {
 		{"requestedBy", r.RequestedBy},
 		{"reason", r.Reason},
 		{"result", string(r.Result)},
+		{"scope", report.SummaryOf(r).Scope},
 		{"lostWrites", r.LostWritesRow().Value},
 	} {
 		if p.Value != "" {
@@ -125,10 +144,11 @@ func at(origin string) string {
 	return " (" + origin + ")"
 }
 
-func verification(v *report.Verification) junit.Suite {
+func verification(r *report.Report) junit.Suite {
 	const class = "refloat.verification"
+	v := r.Verification
 	s := junit.Suite{Name: "verification"}
-	all := junit.Case{Class: class, Name: "the live cluster matches the repository"}
+	all := junit.Case{Class: class, Name: qualified(r, "the cluster of this run matches the repository")}
 	if !v.Matches() {
 		all.Failure = failed(v1beta1.ReasonNotMatching, v.Summary())
 	}
@@ -155,7 +175,7 @@ func promises(r *report.Report) junit.Suite {
 	const class = "refloat.promises"
 	s := junit.Suite{Name: "promises"}
 	if o := r.Objective; o != nil && r.Operation != v1beta1.OperationTeardown && r.FinishedAt != nil {
-		c := junit.Case{Class: class, Name: "recovery time objective"}
+		c := junit.Case{Class: class, Name: qualified(r, "recovery time objective")}
 		switch {
 		case r.RecoveryTimeSeconds == nil:
 			c.Failure = failed(v1beta1.ReasonFailed, "the cluster was not recovered; the objective is "+report.Seconds(o.RecoveryTimeSeconds))
@@ -169,7 +189,7 @@ func promises(r *report.Report) junit.Suite {
 		s.Cases = append(s.Cases, c)
 	}
 	if o := r.DataObjective; o != nil {
-		c := junit.Case{Class: class, Name: "recovery point objective"}
+		c := junit.Case{Class: class, Name: qualified(r, "recovery point objective")}
 		if !o.Met {
 			c.Failure = failed(v1beta1.ReasonDataTooOld, o.Message)
 		}

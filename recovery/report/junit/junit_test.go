@@ -30,7 +30,7 @@ func read(t *testing.T, r *report.Report) (junit.Suites, string) {
 func TestOutcomes(t *testing.T) {
 	r := reporttest.Report(1000)
 	got, text := read(t, r)
-	if got.Failures != 0 || got.Tests < 1000 || len(got.Suites) != 6 || got.Suites[1].Name != "wave 1" || got.Suites[1].Tests != 400 {
+	if got.Failures != 0 || got.Tests < 1000 || len(got.Suites) != 7 || got.Suites[1].Name != "wave 1" || got.Suites[1].Tests != 400 {
 		t.Errorf("%d tests in %d suites, %d failures", got.Tests, len(got.Suites), got.Failures)
 	}
 	if !strings.Contains(text, `<property name="requestedBy" value="ada@example.com">`) {
@@ -48,8 +48,23 @@ func TestOutcomes(t *testing.T) {
 	got, text = read(t, r)
 	// The failures are the phase, the object, the comparison, the missing object, the objective and
 	// the cleanup.
-	if got.Failures != 6 || got.Skipped != 3 {
+	if got.Failures != 6 || got.Skipped != 3+len(report.Untested(r)) {
 		t.Errorf("%d failures, %d skipped:\n%s", got.Failures, got.Skipped, text[:2000])
+	}
+}
+
+func TestSimulatedDrillSaysWhatItDidNotTest(t *testing.T) {
+	r := reporttest.Report(3)
+	r.Operation, r.Simulated = v1beta1.OperationDrill, true
+	_, text := read(t, r)
+	for _, want := range []string{
+		`name="refloat Drill fleet/shop (simulated)"`, `name="scope" value="This was a simulation`,
+		"the cluster of this run matches the repository (simulated)", "recovery time objective (simulated)",
+		`<skipped message="No backup was restored.`, `<skipped message="The nodes were simulated`,
+	} {
+		if !strings.Contains(text, want) {
+			t.Errorf("it does not say %q:\n%s", want, text)
+		}
 	}
 }
 
@@ -65,7 +80,7 @@ func TestControlCharacters(t *testing.T) {
 	f := []report.Finding{{ID: evil, Detail: evil, Rule: evil, Origin: evil}}
 	r.Verification.Details = report.Details{Missing: f, Exempt: f}
 	got, text := read(t, r)
-	if got.Tests != len(r.Phases)+3+3+2 {
+	if got.Tests != len(r.Phases)+3+3+2+len(report.Untested(r)) {
 		t.Errorf("%d tests", got.Tests)
 	}
 	d := xml.NewDecoder(strings.NewReader(text))
@@ -84,7 +99,7 @@ func TestControlCharacters(t *testing.T) {
 }
 
 func TestEmptyReport(t *testing.T) {
-	if got, _ := read(t, &report.Report{Run: "r"}); got.Tests != 0 {
+	if got, _ := read(t, &report.Report{Run: "r"}); got.Tests != got.Skipped {
 		t.Errorf("%d tests", got.Tests)
 	}
 }
