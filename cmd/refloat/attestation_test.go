@@ -83,6 +83,7 @@ func TestAttestationCheck(t *testing.T) {
 		"failed run":    {[]string{failed, "--public-key", public}, 1, "Failed", "the signature is valid"},
 		"other key":     {[]string{match, "--public-key", other}, 1, "", "the signature is not valid"},
 		"garbage":       {[]string{garbage, "--public-key", public}, 2, "", "not a DSSE envelope"},
+		"plain report":  {[]string{strings.Replace(match, ".attestation", "", 1), "--public-key", public}, 2, "", "RUN.attestation.json"},
 		"no such file":  {[]string{filepath.Join(dir, "none"), "--public-key", public}, 2, "", "no such file"},
 		"no key":        {[]string{match}, 2, "", "--public-key is required"},
 		"a private key": {[]string{match, "--public-key", private}, 2, "", "it is a private key"},

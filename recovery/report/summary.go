@@ -276,12 +276,14 @@ func approverOf(r *Report) Row {
 
 func signatureOf(r *Report) Row {
 	row := Row{Name: "signature", Value: "This report is not signed.", Rating: Warning}
+	// Anyone can edit a page, also one that says "verified".
+	advice := " A copy cannot be verified, so trust only one that you generate: " +
+		"refloat run check-attestation " + r.Run + ".attestation.json --public-key FILE"
 	switch {
 	case r.VerifiedKey != "":
-		row.Value, row.Rating = "Signed with key "+r.VerifiedKey+". The signature was verified.", Good
+		row.Value, row.Rating = "Signed with key "+r.VerifiedKey+". The signature was verified."+advice, Good
 	case len(r.Attestation) > 0:
-		row.Value = fmt.Sprintf("Signed with key %.64s. The signature was not verified for this copy. "+
-			"To verify it: refloat run check-attestation", attestation.ClaimedKey(r.Attestation))
+		row.Value = fmt.Sprintf("Signed with key %.64s. The signature was not verified.", attestation.ClaimedKey(r.Attestation)) + advice
 	}
 	return row
 }

@@ -36,7 +36,7 @@ func wantSummary(t *testing.T, r *Report, parts ...string) {
 		t.Fatal(err)
 	}
 	for line := range strings.SplitSeq(b.String(), "\n") {
-		if len(line) > text.Columns {
+		if len(line) > text.Columns && !strings.HasPrefix(strings.TrimSpace(line), "refloat ") { // a command stays whole
 			t.Errorf("this line is too long: %s", line)
 		}
 	}
@@ -120,7 +120,9 @@ func TestSummary(t *testing.T) {
 		"one more volume": {func(r *Report) { r.Volumes = strings.Fields("a b c d e f") }, []string{"6 volumes: a, b, c, d, e, f."}},
 		"approved": {func(r *Report) { r.RequestedBy, r.Approval = "ada", &Approval{By: "grace", At: &t0, Reason: "seen"} },
 			[]string{"requested by ada (monthly)", "approved by grace at 2026-11-23T09:00:00Z (seen)"}},
-		"signed":   {func(r *Report) { r.Attestation = []byte(envelope) }, []string{"Signed with key abc. The signature was not verified"}},
+		"signed": {func(r *Report) { r.Attestation = []byte(envelope) }, []string{
+			"Signed with key abc. The signature was not verified", "A copy cannot be verified", "dev-drill-1.attestation.json --public-key FILE",
+		}},
 		"verified": {func(r *Report) { r.VerifiedKey = "abc" }, []string{"Signed with key abc. The signature was verified."}},
 		"notes":    {func(r *Report) { r.Notes = []string{"a", "b", "c", "d", "e"} }, []string{"- b - The details have 3 more notes."}},
 	} {

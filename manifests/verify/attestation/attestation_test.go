@@ -165,11 +165,11 @@ func TestOpenRefuses(t *testing.T) {
 		forged   bool
 		want     string
 	}{
-		"other key": {envelope, other, true, "signature is not valid"},
+		"other key": {envelope, other, true, "names another key"},
 		"changed payload": {edit(func(e map[string]any) {
 			text, _ := base64.StdEncoding.DecodeString(e["payload"].(string))
 			e["payload"] = base64.StdEncoding.EncodeToString(bytes.Replace(text, []byte("Failed"), []byte("Succeeded"), 1))
-		}), verifying, true, "signature is not valid"},
+		}), verifying, true, "its content was changed"},
 		"no signature":       {edit(func(e map[string]any) { e["signatures"] = []any{} }), verifying, false, "not a DSSE envelope"},
 		"other payload type": {edit(func(e map[string]any) { e["payloadType"] = "text/plain" }), verifying, false, "payload type"},
 		"many signatures": {edit(func(e map[string]any) {

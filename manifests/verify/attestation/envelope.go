@@ -56,11 +56,14 @@ func Open(ctx context.Context, envelope []byte, key *VerifyingKey) ([]byte, erro
 		return nil, fmt.Errorf("verify the attestation: %w", err)
 	}
 	_, report, err := verifier.VerifyAndDecode(ctx, e)
-	if err != nil {
-		return nil, fmt.Errorf("verify the attestation: %w (signed with key %.80q, verified with key %s)",
-			ErrSignature, e.Signatures[0].KeyID, key.ID())
+	if err == nil {
+		return report, nil
 	}
-	return report, nil
+	if claimed := e.Signatures[0].KeyID; claimed != key.ID() {
+		return nil, fmt.Errorf("%w: the attestation names another key, %.80q, and yours is %s. Ask its owner which public key is right",
+			ErrSignature, claimed, key.ID())
+	}
+	return nil, fmt.Errorf("%w: the attestation names your key, so its content was changed or forged. Do not trust it", ErrSignature)
 }
 
 func parse(envelope []byte) (*dsse.Envelope, error) {

@@ -62,7 +62,7 @@ func openAttestation(ctx context.Context, file, keyFile string) (*report.Report,
 		return nil, cli.WithCode(cli.ExitFailed, err)
 	}
 	if err != nil {
-		return nil, cli.UsageError("%w", err)
+		return nil, cli.UsageError("%s: %w. Give the file RUN.attestation.json; no other form of a report can be verified", file, err)
 	}
 	r, err := report.FromJSON(payload)
 	if err != nil {
