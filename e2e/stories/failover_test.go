@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"path/filepath"
@@ -27,6 +28,8 @@ type switchboard struct {
 	mu    sync.Mutex
 	calls []string
 	keys  map[string]int
+	// addresses has the load balancers of each call.
+	addresses []map[string][]string
 	// ring receives the first message of each key, if it is set. The test sends the answer, or
 	// false for none.
 	ring chan chan bool
@@ -41,7 +44,10 @@ func newSwitchboard(t *testing.T) *switchboard {
 		var body struct {
 			Kind  string
 			Epoch int
-			To    struct{ Cluster, Endpoint string }
+			To    struct {
+				Cluster, Endpoint string
+				LoadBalancers     map[string][]string
+			}
 		}
 		raw, _ := io.ReadAll(r.Body)
 		if err := json.Unmarshal(raw, &body); err != nil || body.Kind == "Switch" && body.To.Endpoint == "" {
@@ -54,6 +60,7 @@ func newSwitchboard(t *testing.T) *switchboard {
 		first, ring, refuse := s.keys[key] == 1, s.ring, s.refuse
 		if first {
 			s.calls = append(s.calls, fmt.Sprintf("%s to %s at %d", body.Kind, body.To.Cluster, body.Epoch))
+			s.addresses = append(s.addresses, body.To.LoadBalancers)
 		}
 		s.mu.Unlock()
 		if body.Kind == refuse {
@@ -79,7 +86,8 @@ func TestFailover(t *testing.T) {
 	parallel(t)
 	const primary, spare = "harbour", "haven"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n---\n" +
-		"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: a}\ndata: {a: b}\n",
+		"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: a}\ndata: {a: b}\n---\n" +
+		"apiVersion: v1\nkind: Service\nmetadata: {name: door, namespace: a}\nspec: {type: LoadBalancer, ports: [{port: 443}]}\n",
 		"names/record.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: record-of-the-harbour}\ndata: {to: \"${CLUSTER_NAME}\"}\n"})
 	board := newSwitchboard(t)
 	plan := repo.plan(t, primary, fmt.Sprintf("  failover: {switch: [{name: dns, url: %q}, {name: record, apply: names}]}\n", board.URL), "state")
@@ -137,6 +145,11 @@ func TestFailover(t *testing.T) {
 	defer board.mu.Unlock()
 	if got, want := strings.Join(board.calls, "; "), "Switch to "+spare+" at 1; Switch to "+primary+" at 2"; got != want || len(board.keys) != 2 {
 		t.Errorf("the hook was told %s (keys %v), want %s", got, board.keys, want)
+	}
+	for _, addresses := range board.addresses {
+		if door := addresses["a/door"]; len(addresses) != 1 || len(door) != 1 || net.ParseIP(door[0]) == nil {
+			t.Errorf("the hook got the load balancers %v, want the address of a/door", addresses)
+		}
 	}
 	// The primary cluster was deleted by the fence and by the last teardown.
 	audit := readAudit(t, filepath.Join(box.dir, "management"))

@@ -42,7 +42,7 @@ func newCallers(r *action.Env, post hook.Poster) callers {
 	return callers{
 		Env:   r,
 		hubs:  hub.Caller{Hooks: sender, OwnsRun: r.OwnsRun, Target: target},
-		hooks: &failover.Caller{Access: r.Access, Hooks: sender, Clusters: r.Clusters, Directories: directories},
+		hooks: &failover.Caller{Access: r.Access, Hooks: sender, Clusters: r.Clusters, Target: target, Directories: directories},
 	}
 }
 

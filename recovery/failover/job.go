@@ -6,6 +6,8 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
+	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
@@ -31,6 +33,8 @@ type Caller struct {
 	Hooks hook.Sender
 	// Clusters accesses the management cluster that has the run.
 	Clusters *capi.Clusters
+	// Target returns access to the cluster that users are sent to.
+	Target func(context.Context, recovery.Observation) (*rest.Config, error)
 	// Directories returns the rendered directories of a run, by the name of their call.
 	Directories func(run types.UID) (map[string][]template.Source, error)
 }
@@ -57,6 +61,8 @@ type messageSide struct {
 	UID     types.UID `json:"uid,omitempty"`
 	// Endpoint of the API server, as Cluster API reports it.
 	Endpoint string `json:"endpoint,omitempty"`
+	// LoadBalancers has the host names or IP addresses of Services, by namespace/name. Only the target of a switch has it.
+	LoadBalancers map[string][]string `json:"loadBalancers,omitempty"`
 }
 
 // Call makes one attempt of a call, if this process still owns the run. Failure is a Fault, unless a user was
@@ -82,8 +88,15 @@ func (c *Caller) post(ctx context.Context, o recovery.Observation, call recovery
 			return "", err
 		}
 	}
+	message := c.messageOf(ctx, o.Run, call)
+	if call.Step == v1beta1.CallSwitch {
+		var err error
+		if message.To.LoadBalancers, err = c.loadBalancers(ctx, o); err != nil { // many receivers do not need them, and users wait
+			ctrl.LoggerFrom(ctx).Error(err, "cannot read the addresses of load balancers; the switch hook gets none")
+		}
+	}
 	return c.Hooks.Send(ctx, o.Scope(), hook.Request{
-		Hook: *call.Hook, Field: fieldOf(call), Key: keyOf(o.Run, call), Body: c.messageOf(ctx, o.Run, call),
+		Hook: *call.Hook, Field: fieldOf(call), Key: keyOf(o.Run, call), Body: message,
 		Guard: func(ctx context.Context) error { return c.OwnsRun(ctx, o) },
 	})
 }
