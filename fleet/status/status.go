@@ -146,7 +146,6 @@ func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 	}
 	record := x.records[key(plan.Namespace, c.Name)]
 	c.scheduled = record.Status
-	c.Unarmed = x.unarmed[key(plan.Namespace, plan.Name)]
 	runs := x.runs[key(plan.Namespace, plan.Name)]
 	c.State, c.Reason = x.state(plan, runs)
 	c.Gone = x.gone(plan) && c.State != states.Starting
@@ -167,6 +166,9 @@ func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 	c.ActivePlan, c.ActiveFor = plan.FailedOverTo(), x.pairs[key(plan.Namespace, plan.Name)].activeFor
 	if c.ActivePlan != "" && c.State.Level() == states.Bad { // a fenced cluster is not expected to work
 		c.State, c.Reason = states.Replaced, ""
+	}
+	if c.ActivePlan == "" { // a policy follows the active cluster
+		c.Unarmed = cmp.Or(x.unarmed[key(plan.Namespace, plan.Name)], x.unarmed[key(plan.Namespace, c.ActiveFor)])
 	}
 	c.Outage = x.outageOf(&c, run)
 	c.Role, c.Partners = x.role(&c)

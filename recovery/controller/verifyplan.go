@@ -185,6 +185,9 @@ func runningCluster(ctx context.Context, a *access.Access, plan *v1beta1.Recover
 	clusters, obs, err := a.ObservePlan(ctx, plan)
 	if err == nil && !obs.Exists {
 		err = fmt.Errorf("cluster %s is not running", plan.Spec.Cluster.Name)
+		if standby := plan.FailedOverTo(); standby != "" {
+			err = fmt.Errorf("%w, because it has failed over; use plan %s", err, standby)
+		}
 	}
 	return clusters, obs, err
 }

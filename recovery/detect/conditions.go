@@ -24,7 +24,8 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 	case Current(o.Policy) != nil:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, v1beta1.ReasonOutage, Summarize(o.Samples)
 	case v.Alive:
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1beta1.ReasonAsExpected, "enough signals are healthy"
+		c.Status, c.Reason = metav1.ConditionTrue, v1beta1.ReasonAsExpected
+		c.Message = "enough signals of plan " + o.Policy.Spec.PlanRef.Name + " are healthy"
 	case v.Dead:
 		c.Reason, c.Message = v1beta1.ReasonSuspected, Summarize(o.Samples)
 	default:

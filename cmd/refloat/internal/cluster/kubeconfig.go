@@ -84,7 +84,11 @@ func (o *kubeconfigOptions) run(ctx context.Context, env cli.Env, args []string)
 	case err != nil:
 		return err
 	case o.stop:
-		return state.Stop(ctx)
+		if err := state.Stop(ctx); err != nil {
+			return err
+		}
+		env.Say("the forwarder is stopped")
+		return nil
 	case o.forward:
 		return state.Serve(ctx, kubeconfig.Idle, func() { env.Print("listening") })
 	}

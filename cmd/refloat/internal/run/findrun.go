@@ -40,7 +40,7 @@ func findRun(ctx context.Context, env cli.Env, c client.Reader, key client.Objec
 	err = c.Get(ctx, key, &v1beta1.RecoveryPlan{})
 	switch {
 	case err == nil:
-		return nil, cli.UsageError("plan %[1]s has no runs. To see whether it can be rebuilt: refloat check %[1]s", key.Name)
+		return nil, cli.UsageError("plan %[1]s has no runs. To start its cluster: refloat wake %[1]s -n %[2]s", key.Name, key.Namespace)
 	case apierrors.IsNotFound(err):
 		return nil, cli.UsageError("run or plan %q not found in namespace %q. List plans: refloat status", key.Name, key.Namespace)
 	}

@@ -97,9 +97,9 @@ dev-1, dev-2: cannot be rebuilt from Git, but has a recovery point:
   clusters/dev/sync.yaml:12: apps/dev/payments.yaml does not exist (commit
   bd2a1b490046)
 prod-eu: failed over to plan prod-us
-prod-eu: failover policy prod-eu is not armed: the policy started a run
-  recently; the next one can start at today 13:50 CET
 prod-us: active for plan prod-eu, at commit a405b39113a4
+prod-us: failover policy prod-eu is not armed: the policy started a run
+  recently; the next one can start at today 13:50 CET
 shop: failover policy shop reports an outage
 
 Saved since 2026-11-24: 120.0 hours, 144.00 EUR
