@@ -201,7 +201,7 @@ func (t *Trial) warnOfIdle(idle, used map[string]bool, most bool) {
 		if len(paths) > 0 {
 			c.Add(lint.NotDeployed, lint.Warning, manifests.Origin{File: paths[0]}, "no cluster deploys the manifests in "+some(paths))
 		}
-		if len(paths) > 0 && most && c.Verdict == Probably && len(t.config.Clusters) == 0 {
+		if len(paths) > 0 && most && c.awaitsDrill() && len(t.config.Clusters) == 0 {
 			c.Gaps = append(c.Gaps, "most manifests are in no cluster")
 		}
 	}
@@ -224,7 +224,7 @@ func (t *Trial) nameAside() {
 	t.Say("Skipped as leftovers: %s. If you apply one, check it with --path. If not, list your clusters with refloat try --init.",
 		redact.Printable(some(skipped)))
 	for _, c := range t.Clusters {
-		if c.Verdict == Probably {
+		if c.awaitsDrill() {
 			c.Gaps = append(c.Gaps, "what looks like a leftover was not checked")
 		}
 	}

@@ -155,7 +155,7 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 		c.Values = append(c.Values, now.target.Values[p]...)
 	}
 	t.Clusters = append(t.Clusters, c)
-	if c.Verdict == Probably && !doubted { // the drill would fail at those files
+	if c.awaitsDrill() && !doubted { // the drill would fail at those files
 		t.drills[c] = Request{Name: t.uniqueName(paths[0]), Paths: paths, Objects: now.Objects, Options: forDrill(t.options(now.target), now)}
 	}
 	t.done(marks[c.Verdict], "Lint", began, c.Name())

@@ -28,8 +28,12 @@ const (
 	Yes Verdict = "yes"
 	// Probably means that lint found no error, and that there was no drill.
 	Probably Verdict = "probably"
-	// Unknown means that no object could be checked, or that the drill failed for a reason that may exist only in the sandbox.
-	Unknown Verdict = "unknown"
+	// Unknown means that no object could be checked, that the drill failed for a reason that may exist only in the sandbox,
+	// or what lint.Unknown means.
+	Unknown = Verdict(lint.Unknown)
+	// Unlikely and Stuck are as in package lint.
+	Unlikely = Verdict(lint.Unlikely)
+	Stuck    = Verdict(lint.Stuck)
 	// No means that lint found an error, that the API server refused an object, or that a
 	// workload is broken.
 	No Verdict = "no"
@@ -62,6 +66,8 @@ type Cluster struct {
 	Sandbox Sandbox `json:"-"`
 
 	target target
+	// outlook takes the place of Probably and Yes, unless it is empty. The first gap is its reason.
+	outlook Verdict
 	// read has the files of the rendering, and unfinished those with a definition that was not expanded.
 	read       *recorder
 	unfinished []string
@@ -97,6 +103,9 @@ func Linted(paths []string, found, base *lint.Report, gaps ...string) *Cluster {
 	c := &Cluster{Paths: paths, Verdict: Probably, Gaps: slices.Concat(gaps, found.Gaps()), Report: found}
 	if found.Worst(lint.Error) {
 		c.Verdict = No
+	} else if outlook, reason := found.Outlook(); outlook != "" {
+		c.Verdict, c.outlook = Verdict(outlook), Verdict(outlook)
+		c.Gaps = append([]string{reason}, text.Without(c.Gaps, reason)...)
 	}
 	if gap := found.Unchecked(); gap != "" {
 		c.Gaps = append(c.Gaps, gap)
@@ -129,7 +138,7 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	c.addSkipped(r.Unread)
 	c.addUnpulled(r)
 	if v := r.Verification; v.Matches() && r.RecoveryTimeSeconds != nil {
-		c.Verdict = Yes
+		c.Verdict = cmp.Or(c.outlook, Yes)
 		c.Drill = &Drill{
 			Kubernetes:  kubernetes,
 			Seconds:     *r.RecoveryTimeSeconds,
@@ -151,7 +160,7 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	if r.Failure != nil {
 		failure = *r.Failure
 	}
-	c.Verdict = Unknown
+	c.Verdict = cmp.Or(c.outlook, Unknown)
 	explained := false
 	for _, wave := range r.Waves {
 		for _, o := range wave.Objects {
@@ -231,7 +240,7 @@ func (c *Cluster) addGuessed(r *report.Report, guessed []manifests.Pattern) {
 
 // Undrilled records why the sandbox gave no answer.
 func (c *Cluster) Undrilled(reason string) {
-	c.Verdict = Unknown
+	c.Verdict = cmp.Or(c.outlook, Unknown)
 	c.Add(lint.DrillFailed, lint.Warning, manifests.Origin{File: c.Paths[0]}, reason)
 }
 
@@ -285,19 +294,32 @@ func (c *Cluster) Answer() string {
 		if !c.Failed() {
 			answer += ", as at the base commit"
 		}
-		if len(c.Gaps) > 0 {
-			answer += "; also, " + strings.Join(c.Gaps, ", and ")
-		}
+		answer += also(c.Gaps)
 	case c.unreached:
 		answer += ", because its check was interrupted"
 	case c.Verdict == Unknown && c.blank:
 		answer += ", because nothing could be checked"
+	case c.outlook != "":
+		answer += ", because " + c.Gaps[0] + also(c.Gaps[1:])
 	case c.Verdict == Unknown:
 		answer += ", because the drill did not finish"
 	case len(c.Gaps) > 0:
 		answer += ", but " + strings.Join(c.Gaps, ", and ")
 	}
 	return answer
+}
+
+func also(gaps []string) string {
+	if len(gaps) == 0 {
+		return ""
+	}
+	return "; also, " + strings.Join(gaps, ", and ")
+}
+
+// awaitsDrill reports whether lint has checked something and found no error, and no drill has followed.
+func (c *Cluster) awaitsDrill() bool {
+	drilled := c.Drill != nil || slices.ContainsFunc(c.Findings, func(f lint.Finding) bool { return f.Rule == lint.DrillFailed })
+	return c.Verdict != No && !c.blank && !drilled
 }
 
 // Failed reports whether the result has an error that the base commit does not have.

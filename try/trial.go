@@ -211,7 +211,7 @@ func (t *Trial) Drill(ctx context.Context, open func(context.Context) (Planes, s
 // the drills, if there were to be any.
 func (t *Trial) Interrupted(withDrills bool) {
 	for c := range t.drills {
-		if withDrills && c.Verdict == Probably {
+		if withDrills && c.awaitsDrill() {
 			c.Gaps = append(c.Gaps, "its drill was interrupted")
 		}
 	}
@@ -245,7 +245,7 @@ func (t *Trial) drill(ctx context.Context, planes Planes, c *Cluster, version st
 	return nil
 }
 
-var marks = map[Verdict]string{Yes: "✔", Probably: "✔", Unknown: "?", No: "✗"}
+var marks = map[Verdict]string{Yes: "✔", Probably: "✔", Unknown: "?", Unlikely: "?", Stuck: "?", No: "✗"}
 
 func (t *Trial) done(mark, step string, began time.Time, detail string) {
 	t.Done(fmt.Sprintf("%s %-10s %7s  %s", mark, step, text.Seconds(time.Since(began)), redact.Printable(text.Line(detail, 2000))))

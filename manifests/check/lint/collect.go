@@ -41,6 +41,8 @@ type finding struct {
 	// gap and limit are as in Finding.
 	gap   string
 	limit *kinds.Limit
+	// stuck is the tool that never gets past the problem, although Refloat does. It may be nil.
+	stuck *gitopsTool
 }
 
 // expires records an expiry of an object, unless its annotation suppresses the rule.
@@ -121,16 +123,11 @@ func (f finding) about(items []*item) Finding {
 		out.Severity = out.Severity.Lowered()
 		f.message += "; the cause may be a variable, whose value is unknown here"
 	}
+	if f.stuck != nil {
+		f.stuck.stopAt(&out)
+	}
 	if f.by = explaining(f.by, f.missing); len(f.by) > 0 {
-		from := "one of the charts or sources that were not rendered"
-		if len(f.by) == 1 {
-			from = f.by[0].ID.String() + ", which was not rendered"
-		}
-		out.Severity = out.Severity.Lowered()
-		out.Excusable = true
-		f.message += "; it may come from " + from
-		out.Why = "This is a problem only if no chart or source creates it."
-		out.Fix = "None if it comes from there. Otherwise: " + out.Fix
+		f.message += out.excuse(f.by)
 	}
 	out.Message = strings.ReplaceAll(f.message, "{}", text.AndMore(first, len(items)))
 	out.aboutOne = strings.ReplaceAll(f.message, "{}", first)

@@ -52,7 +52,7 @@ func fileFaults(c *checker) {
 			out.Severity, out.Gap = Warning, "of two definitions of an object, only one was checked"
 		}
 		if name == manifests.LateDecryption {
-			out.Gap = fluxTool.stuck()
+			fluxTool.stopAt(&out)
 		}
 		switch {
 		case name == manifests.MissingDependency && slices.ContainsFunc(c.Items, func(it *item) bool {

@@ -42,6 +42,8 @@ type Finding struct {
 	// Gap is set if the finding is no error, and yet rules out a plain yes. It completes the phrase "probably, but", and {}
 	// stands for the subjects of all findings with this text.
 	Gap string `json:"-"`
+	// Outlook is set if the finding is no error, and yet rules out "probably".
+	Outlook Outlook `json:"-"`
 	// Limit is set if each new cluster uses up a part of it.
 	Limit *kinds.Limit `json:"limit,omitempty"`
 	// Fingerprint depends only on rule, object and subject. It does not change when the object

@@ -77,7 +77,7 @@ func besideRelease(c *checker) {
 			continue
 		}
 		if by := leadingTo(c, crd.By, it.Origin.Unit); by != nil {
-			all.add(it, finding{rule: "resource-beside-its-release", subject: by.ID.String(), gap: applier.stuck(),
+			all.add(it, finding{rule: "resource-beside-its-release", subject: by.ID.String(), stuck: applier,
 				message: fmt.Sprintf("%s would be stuck on a new cluster: %s has {}, but the CRD comes from %s, which it has not applied yet",
 					applier.name, it.Origin.Unit, by.ID)})
 		}

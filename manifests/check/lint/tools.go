@@ -50,8 +50,10 @@ func (s *state) leavesHome(it *item) bool {
 	return parent.Group == index.Application.Group && argoNamespace.MatchString(parent.Namespace) && parent.Namespace != it.ID.Namespace
 }
 
-// stuck returns the gap for what Refloat can apply, and the tool cannot.
-func (t *gitopsTool) stuck() string { return t.name + " alone would be stuck" }
+// stopAt marks a finding about what Refloat can apply, and the tool cannot.
+func (t *gitopsTool) stopAt(f *Finding) {
+	f.Outlook, f.Gap = Stuck, t.name+" alone would be stuck"
+}
 
 // absent returns the finding for a missing tool. There is one finding for all its objects.
 func (t *gitopsTool) absent() finding {

@@ -105,7 +105,7 @@ func repeated(c *checker, it *item, of map[string]any, k keyed, who string) {
 		f := finding{rule: "duplicate-list-key", subject: who + " " + k.field + " " + key,
 			message: fmt.Sprintf("%s of %s has %s twice in %s", who, it.ID, key, k.field)}
 		if flux.Defines(c.units[it.Origin.Unit].Definition.GroupKind()) && !it.EffectiveRules().ClientSide {
-			f.gap = fluxTool.stuck()
+			f.stuck = fluxTool
 		}
 		c.report(it, f)
 	}
@@ -128,7 +128,7 @@ func sizes(c *checker) {
 			c.report(it, finding{rule: "object-too-large", message: fmt.Sprintf(
 				"%s has %d KiB, more than the %d KiB that an API server stores", it.ID, size>>10, etcdBytes>>10)})
 		case size > annotationBytes && rules.ClientSide && rules.Manager == argocd.Manager:
-			c.report(it, finding{rule: "last-applied-too-large", gap: argoTool.stuck(), message: fmt.Sprintf(
+			c.report(it, finding{rule: "last-applied-too-large", stuck: argoTool, message: fmt.Sprintf(
 				"%s has %d KiB, too large for the annotation of client-side apply", it.ID, size>>10)})
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -38,7 +39,7 @@ func Brief(w io.Writer, r *lint.Report) (left []lint.Finding, shortened bool) {
 	const few, mostInFull, mostErrors, mostWarnings, mostUnchecked = 3, 2, 15, 6, 4
 	if len(r.Findings) <= few {
 		for _, f := range r.Findings {
-			if f.Excusable && f.Severity != lint.Error { // it needs no fix until the unread part is known
+			if f.Excusable && f.Outlook != lint.Unlikely { // it needs no fix until the unread part is known
 				fmt.Fprintf(w, "%s\n  what  %s\n\n", heading(f), printable(sentence(f.Message)))
 			} else {
 				finding(w, f)
@@ -46,14 +47,16 @@ func Brief(w io.Writer, r *lint.Report) (left []lint.Finding, shortened bool) {
 		}
 		return nil, false
 	}
-	var errors, unchecked, warnings []lint.Finding
+	var errors, decisive, unchecked, warnings []lint.Finding
 	for _, f := range r.Findings {
 		switch {
 		case f.Severity == lint.Error:
 			errors = append(errors, f)
 		case f.Unchecked():
 			unchecked = append(unchecked, f)
-		case f.Severity == lint.Warning && !f.Excusable:
+		case f.Outlook != "" || f.Gap != "":
+			decisive = append(decisive, f)
+		case f.Severity == lint.Warning:
 			warnings = append(warnings, f)
 		default:
 			left = append(left, f)
@@ -72,6 +75,10 @@ func Brief(w io.Writer, r *lint.Report) (left []lint.Finding, shortened bool) {
 		left = append(left, all[most:]...)
 	}
 	lines(errors[inFull:], mostErrors)
+	// What only awaits an unread part comes after what the user can act on.
+	awaits := func(f lint.Finding) bool { return f.Outlook == lint.Unknown }
+	lines(slices.DeleteFunc(slices.Clone(decisive), awaits), mostWarnings)
+	lines(slices.DeleteFunc(decisive, func(f lint.Finding) bool { return !awaits(f) }), mostUnchecked)
 	lines(warnings, mostWarnings)
 	lines(unchecked, mostUnchecked)
 	return left, true
@@ -134,9 +141,16 @@ func printable(s string) string {
 // Summary returns the verdict, and the number of objects and findings.
 func Summary(r *lint.Report) string {
 	verdict := "probably"
-	if r.Worst(lint.Error) {
+	outlook, reason := r.Outlook()
+	switch unchecked := r.Unchecked(); {
+	case r.Worst(lint.Error):
 		verdict = "no"
-	} else if unchecked := r.Unchecked(); unchecked != "" {
+	case outlook != "":
+		verdict = string(outlook) + ", because " + reason
+		if unchecked != "" {
+			verdict += "; also, " + unchecked
+		}
+	case unchecked != "":
 		verdict += ", but " + unchecked
 	}
 	return fmt.Sprintf("Would come up: %s. %s", verdict, Counts(r))
