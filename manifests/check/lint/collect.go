@@ -20,6 +20,8 @@ type findings struct {
 	found, ignored []Finding
 	expiries       []Expiry
 	remarks        []Remark
+	// patches is true for the objects that may be only a part of what a cluster gets.
+	patches map[manifests.ID]bool
 }
 
 // finding is a Finding before it is reported. Empty fields are filled in from the rule.
@@ -60,6 +62,11 @@ func (r *findings) report(it *item, f finding) { r.reportAll([]*item{it}, f) }
 // stands for the objects that do not suppress the rule.
 func (r *findings) reportAll(items []*item, f finding) {
 	f.subject, f.message = r.private.Scrub(f.subject), r.private.Scrub(f.message)
+	whole := func(it *item) bool { return !r.patches[it.ID] }
+	isError := cmp.Or(f.severity, rule(f.rule).Severity) == Error
+	if isError && f.missing.Name == "" && !slices.ContainsFunc(items, whole) { // what a patch refers to is needed all the same
+		f.caveat, f.gap = "it may be a patch for an object from outside Git", "a patch for an object from outside Git was not checked"
+	}
 	var rest []*item
 	for _, it := range items {
 		if ignores(it, f.rule) {

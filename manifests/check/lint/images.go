@@ -82,7 +82,7 @@ func imageNames(c *checker) {
 	for _, u := range c.imageUses {
 		it, err := c.Get(u.Object), images.CheckName(u.Image)
 		unknown := strings.HasPrefix(u.Image, render.Ciphertext) || envsubst.HasPlaceholder(u.Image)
-		if it == nil || err == nil || u.Replaced != "" || unknown || u.Image == "" && patchesArgoCD(c, it) {
+		if it == nil || err == nil || u.Replaced != "" || unknown || u.Image == "" && c.patches[it.ID] {
 			continue
 		}
 		// A finding would take {} for the names of its objects.

@@ -107,6 +107,7 @@ func Run(in Input) (*Report, error) {
 	}
 	c := &checker{state: newState(in), private: in.Private, in: in, release: release}
 	c.imageUses = images.List(in.forImages())
+	c.patches = findPatches(c)
 	for _, check := range checks {
 		check(c)
 	}

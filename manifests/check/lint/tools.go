@@ -2,12 +2,15 @@ package lint
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // gitopsTool is a GitOps tool that can be installed from outside of the repository.
@@ -74,9 +77,33 @@ func unasked(c *checker, r reference) bool {
 	return tool != nil && (r.running || tool == fluxTool && r.to.Group == sourceGroup && r.to.Name == flux.Bootstrap)
 }
 
-// patchesArgoCD reports whether an object has only some fields of a workload of an Argo CD that is taken for granted.
-// Argo CD merges it into the one that runs.
-func patchesArgoCD(c *checker, it *item) bool {
-	partial := it.ID.Group == "apps" && strings.HasPrefix(it.ID.Name, "argocd-") && it.Spec["selector"] == nil
-	return partial && c.in.Assume != nil && c.uninstalled(index.Application) != nil
+// findPatches returns the objects that lack required fields, and may be merged into one that is taken for granted: they have
+// a sign of that, or the name of what comes with Argo CD or the distribution. A run would have nothing to merge them into.
+func findPatches(c *checker) map[manifests.ID]bool {
+	patches := map[manifests.ID]bool{}
+	for _, p := range c.in.Invalid {
+		it := c.Get(p.Object)
+		if it == nil || c.in.Assume == nil {
+			continue
+		}
+		if it.ID.Group == "apps" {
+			patches[it.ID] = it.Spec["selector"] == nil && mayPreexist(c, it)
+		} else if strings.Contains(p.Message, "Required value") { // Foreign text: the validation returns only messages.
+			patches[it.ID] = mayPreexist(c, it)
+		}
+	}
+	return patches
+}
+
+func mayPreexist(c *checker, it *item) bool {
+	hasClass := func(p kinds.Platform) bool { return contains(p.StorageClasses, it.ID.Name) }
+	switch {
+	case it.Is(index.StorageClass) && slices.ContainsFunc(platforms(c), hasClass):
+		return true
+	case strings.HasPrefix(it.ID.Name, "argocd-") && c.uninstalled(index.Application) != nil:
+		return true
+	case it.ID.Group == "apps" && it.ID.Namespace == "kube-system":
+		return true
+	}
+	return strings.Contains(it.Annotations["argocd.argoproj.io/sync-options"], "Validate=false")
 }

@@ -29,9 +29,6 @@ func invalidObjects(c *checker) {
 		if it.ID.Kind == "HorizontalPodAutoscaler" && scalesToZero && releaseAssumed(c) {
 			f.caveat = "the feature gate HPAScaleToZero allows 0, and is on from Kubernetes 1.37"
 		}
-		if patchesArgoCD(c, it) {
-			f.caveat, f.gap = "it may be a patch for the workload that comes with Argo CD", "a patch for Argo CD was not checked"
-		}
 		c.report(it, f)
 	}
 }
