@@ -41,6 +41,8 @@ type Mistake struct {
 	// Message completes a sentence that starts with the object. Fix is a sentence that says what to do.
 	Message string `json:"message"`
 	Fix     string `json:"fix"`
+	// Empty is true if the object starts all the same, without its data. That is an error only where a cluster can be deleted.
+	Empty bool `json:"empty"`
 	// UnlessRestored is true if it is no mistake when a run restores the object.
 	UnlessRestored bool `json:"unlessRestored"`
 	// UnlessKept is true if it is no mistake when the plan keeps the Secrets that the object creates, or the object itself.

@@ -165,6 +165,7 @@ kinds:
           (spec.?backup.barmanObjectStore.hasValue() ||
            spec.?plugins.orValue([]).exists(p, p.?enabled.orValue(true) && p.?parameters.barmanObjectName.hasValue()))
         message: has an archive but does not recover from it, so it comes back empty and cannot archive again
+        empty: true
         fix: Set spec.data in a RecoveryPlan. Or set spec.bootstrap.recovery to the present archive, and archive under a new serverName.
         unlessRestored: true
       - when: >-
