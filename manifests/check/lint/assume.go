@@ -24,6 +24,8 @@ type Assumptions struct {
 	StorageClasses []string `json:"storageClasses,omitempty"`
 	// Readme is that of the repository, in lower case. It often names the distribution.
 	Readme string `json:"-"`
+	// ByHand has the files that tell how to create Secrets. An ID without a namespace can be in any.
+	ByHand map[manifests.ID]string `json:"-"`
 }
 
 // Need is something that a new cluster must have, and that is outside Git by design.
@@ -49,7 +51,7 @@ func assume(c *checker) (needs []Need) {
 	}
 	own := unlistedSource(c)
 	c.found = slices.DeleteFunc(slices.Clone(c.found), func(f Finding) bool { // bringsGroup reads c.found
-		need := cmp.Or(neededKey(c, f), neededSource(c, f, own), neededByTool(c, f), neededFromPlatform(c, f))
+		need := cmp.Or(neededKey(c, f), neededSource(c, f, own), neededByTool(c, f), neededByHand(c, f), neededFromPlatform(c, f))
 		if need.What != "" && !slices.Contains(needs, need) {
 			needs = append(needs, need)
 		}
@@ -112,6 +114,17 @@ func neededByTool(c *checker, f Finding) Need {
 		return object(id, "with which Flux reads this repository")
 	}
 	return Need{}
+}
+
+// neededByHand covers the Secrets that the instructions of the repository create.
+func neededByHand(c *checker, f Finding) Need {
+	anywhere := f.Missing
+	anywhere.Namespace = ""
+	file := cmp.Or(c.in.Assume.ByHand[f.Missing], c.in.Assume.ByHand[anywhere])
+	if f.Rule != "missing-secret" || file == "" {
+		return Need{}
+	}
+	return object(f.Missing, "created as in "+file)
 }
 
 // neededSource covers the source of this repository, if the installer of Flux creates it.
