@@ -100,6 +100,8 @@ type Need struct {
 	Related
 	// How starts a sentence that ends with the needed object, such as "it is signed by".
 	How string `json:"how"`
+	// Credential is true for the key to a secret store. It is often created with the cluster, so its absence is a warning.
+	Credential bool `json:"credential"`
 }
 
 // IDs returns what an object in a namespace needs.

@@ -116,11 +116,11 @@ func (s *state) crdSupplier(group string) *workload {
 	return s.supplier(manifests.NewID(index.CRD, "", ""), regexp.MustCompile(`\b(`+strings.Join(words, "|")+`)`))
 }
 
-// feedsPods reports whether pods wait for a Secret that is made with an object, such as a secret store or an issuer.
-func (s *state) feedsPods(it *item) bool {
-	users := map[manifests.ID]bool{}
+// feedsPods reports whether pods wait for a Secret that is made with a credential, such as that of a secret store or an issuer.
+func (s *state) feedsPods(credential reference) bool {
+	users := map[manifests.ID]bool{credential.from.ID: credential.declared}
 	for _, r := range s.refs {
-		if r.declared && s.target(r.to) == it {
+		if r.declared && s.target(r.to) == credential.from {
 			users[r.from.ID] = true
 		}
 	}

@@ -83,7 +83,9 @@ func (s *state) readReferences() []reference {
 		}
 		for _, need := range it.Facts().Needs {
 			for _, id := range need.IDs(it.Raw, it.ID.Namespace) {
-				r.add(id.GroupKind(), id.Namespace, id.Name, need.How, func(added *reference) { added.declared = true })
+				r.add(id.GroupKind(), id.Namespace, id.Name, need.How, func(added *reference) {
+					added.declared, added.soft = true, need.Credential
+				})
 			}
 		}
 		if path := it.Facts().ScaleTarget; path != "" {

@@ -6,6 +6,21 @@ kinds:
       - kind: Secret
         names: ["{spec.managedSecretReference.secretName}"]
         namespaces: ["{spec.managedSecretReference.secretNamespace}"]
+    needs:
+      - kind: Secret
+        each: [spec.authentication.universalAuth.credentialsRef]
+        names: ["{secretName}"]
+        namespaces: ["{secretNamespace}"]
+        how: it logs in with
+        credential: true
+  - match: [InfisicalAuth.secrets.infisical.com]
+    needs:
+      - kind: Secret
+        each: [spec.universal.clientIdRef, spec.universal.clientSecretRef]
+        names: ["{name}"]
+        namespaces: ["{namespace}"]
+        how: it logs in with
+        credential: true
   - match: [InfisicalSecret.secrets.infisical.com]
     creates:
       - kind: Secret
@@ -66,3 +81,17 @@ object:
   spec: {targets: [{kind: Secret, name: db}, {kind: ConfigMap, name: settings, namespace: billing}]}
 want:
   creates: Secret shop/db, ConfigMap billing/settings
+---
+object:
+  apiVersion: secrets.infisical.com/v1alpha1
+  kind: InfisicalSecret
+  spec: {authentication: {universalAuth: {credentialsRef: {secretName: login, secretNamespace: vault}}}}
+want:
+  needs: Secret vault/login
+---
+object:
+  apiVersion: secrets.infisical.com/v1beta1
+  kind: InfisicalAuth
+  spec: {universal: {clientSecretRef: {name: login, namespace: vault, key: secret}}}
+want:
+  needs: Secret vault/login

@@ -20,6 +20,9 @@ kinds:
     derivesSecrets: true
     # An operator that has started before the CRDs ignores these objects, and looks healthy itself.
     health: {conditions: [Available, Reconciled], withoutStatus: the Prometheus operator has not seen it yet}
+  - match: [Prometheus.monitoring.coreos.com, PrometheusAgent.monitoring.coreos.com, Alertmanager.monitoring.coreos.com]
+    needs:
+      - {kind: Secret, when: "spec.?replicas.orValue(1) > 0", names: ["{spec.secrets}"], how: its pods mount}
   - match: [Prometheus.monitoring.coreos.com, PrometheusAgent.monitoring.coreos.com]
     drill:
       allowCredentials: true
@@ -105,3 +108,7 @@ object:
   metadata: {labels: {k8s-app: kubelet}, managedFields: [{manager: PrometheusOperator}]}
 want:
   derived: the Prometheus operator lists the kubelets in it
+---
+object: {apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, spec: {secrets: [pager, chat]}}
+want:
+  needs: Secret shop/pager, Secret shop/chat
