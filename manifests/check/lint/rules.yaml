@@ -388,6 +388,11 @@
   fix: Fix the pod's security settings, or lower the level of the namespace.
   basis: Kubernetes' own Pod Security checks refuse the pod, and no policy in the manifests changes pods.
   failsAt: start
+- id: project-forbids
+  severity: warning
+  title: An AppProject does not permit what its Application deploys
+  why: The project may have been changed by hand, or after the last sync. On a new cluster Argo CD syncs nothing of the Application.
+  fix: Add it to sourceRepos, destinations or clusterResourceWhitelist of the AppProject.
 - id: quota-needs-resources
   severity: error
   title: A pod lacks requests or limits that a ResourceQuota demands
