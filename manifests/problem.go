@@ -53,6 +53,7 @@ const (
 	InvalidObject      = "invalid-object"
 	UnknownField       = "unknown-field"
 	OrderFault         = "order-fault"
+	OrderDeadlock      = "order-deadlock"
 )
 
 // Problemf returns a problem at a place in the repository. rule may be empty for an error.

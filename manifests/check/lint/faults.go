@@ -51,7 +51,8 @@ func fileFaults(c *checker) {
 		if errors.Is(f.Err, errTolerated) {
 			out.Severity, out.Gap = Warning, "of two definitions of an object, only one was checked"
 		}
-		if name == manifests.LateDecryption {
+		if name == manifests.LateDecryption || name == manifests.OrderDeadlock {
+			out.Severity = Warning
 			fluxTool.stopAt(&out)
 		}
 		switch {

@@ -50,7 +50,8 @@ func deadlocks(c *checker, graph *order.Graph) {
 		}
 		fromTheStart := c.bootstrapSecrets[d.Missing] || slices.Contains(c.in.Kept, d.Missing)
 		if it != nil && !inWaves && !fromTheStart {
-			c.report(it, finding{rule: "order-deadlock", severity: d.Severity, subject: d.Missing.String(), message: d.Message, fix: d.Fix})
+			c.report(it, finding{rule: manifests.OrderDeadlock, severity: d.Severity, subject: d.Missing.String(),
+				message: d.Message, fix: d.Fix})
 		}
 	}
 }

@@ -13,6 +13,8 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/yaml"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -190,6 +192,9 @@ func (r *reader) variables(p *postBuild, unknown map[manifests.ID]bool) (envsubs
 		} else if err != nil {
 			return nil, err
 		}
+		if !from.Optional {
+			checkOwnInput(r, r.id(schema.GroupKind{Kind: from.Kind}, "", from.Name), unknown)
+		}
 		for name, value := range data {
 			if r.assume && string(value) == anything { // so that what fails with it is no error
 				value = []byte(envsubst.Placeholder(name))
@@ -205,6 +210,16 @@ func (r *reader) variables(p *postBuild, unknown map[manifests.ID]bool) (envsubs
 		}
 	}
 	return values, nil
+}
+
+// checkOwnInput reports variables that were found only because the Kustomization itself was first built without them.
+func checkOwnInput(r *reader, id manifests.ID, unknown map[manifests.ID]bool) {
+	if o, found := r.state.Get(id); found && unknown[id] && o.Origin.Unit == r.unit {
+		p := manifests.Problemf(manifests.OrderDeadlock, r.def.Origin,
+			"Flux would be stuck on a new cluster: %s takes variables from %s, which only its own build has", r.unit, id)
+		p.Fix = "Move it to a Kustomization that is applied earlier. If you apply it by hand, pass it with --bootstrap-file."
+		r.warnings = append(r.warnings, p)
+	}
 }
 
 // ownerLabels returns the labels that name the definition of an object.
