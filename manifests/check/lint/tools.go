@@ -79,6 +79,8 @@ func unasked(c *checker, r reference) bool {
 
 // findPatches returns the objects that lack required fields, and may be merged into one that is taken for granted: they have
 // a sign of that, or the name of what comes with Argo CD or the distribution. A run would have nothing to merge them into.
+//
+// Foreign text: the validation of Kubernetes returns only messages.
 func findPatches(c *checker) map[manifests.ID]bool {
 	patches := map[manifests.ID]bool{}
 	for _, p := range c.in.Invalid {
@@ -88,7 +90,7 @@ func findPatches(c *checker) map[manifests.ID]bool {
 		}
 		if it.ID.Group == "apps" {
 			patches[it.ID] = it.Spec["selector"] == nil && mayPreexist(c, it)
-		} else if strings.Contains(p.Message, "Required value") { // Foreign text: the validation returns only messages.
+		} else if strings.Contains(p.Message, "Required value") {
 			patches[it.ID] = mayPreexist(c, it)
 		}
 	}
