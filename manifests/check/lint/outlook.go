@@ -43,13 +43,15 @@ func (r *Report) Outlook() (worst Outlook, reason string) {
 	return "", ""
 }
 
-// lacks names what a finding misses.
+// lacks names what a finding misses. Unlike Missing, the subject has no private values.
 func (f Finding) lacks() string {
 	switch {
 	case f.Rule == manifests.MissingDefinition:
 		return "the CRDs of " + f.Object.Group
+	case f.Rule == "missing-namespace":
+		return "Namespace " + f.Subject
 	case f.Missing.Name != "" && f.Rule != "missing-key":
-		return f.Missing.String()
+		return f.Subject
 	}
 	return "what " + f.Object.String() + " needs"
 }
