@@ -71,7 +71,7 @@ func writeText(w io.Writer, clusters []*try.Cluster, findings func(io.Writer, *l
 			fmt.Fprintln(&b, details(c)[0])
 			continue
 		}
-		fmt.Fprintf(&b, "%s\n%s\n", strings.Join(details(c), "\n"), c.Answer())
+		fmt.Fprintf(&b, "%s\n%s\n", strings.Join(details(c), "\n"), line(c.Answer()))
 		if i+1 < len(clusters) {
 			b.WriteByte('\n')
 		}
@@ -207,7 +207,7 @@ func markdown(w io.Writer, clusters []*try.Cluster) error {
 	plain := func(s string) string { return markup.ReplaceAllString(line(s), `\$0`) }
 	var b bytes.Buffer
 	for _, c := range clusters {
-		fmt.Fprintf(&b, "### %s\n\n", c.Answer())
+		fmt.Fprintf(&b, "### %s\n\n", plain(c.Answer()))
 		for _, detail := range details(c) {
 			fmt.Fprintf(&b, "- %s\n", plain(strings.Replace(detail, " ", ": ", 1)))
 		}

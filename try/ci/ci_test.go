@@ -23,6 +23,16 @@ func TestTextOfARepositoryIsEscaped(t *testing.T) {
 	}
 }
 
+func TestNamesInAVerdictAreEscaped(t *testing.T) {
+	clusters := []*try.Cluster{try.Linted([]string{"a"}, &lint.Report{}, nil, "b\n\x1b[2J<img>")}
+	var terminal, summary strings.Builder
+	Text(&terminal, clusters)
+	markdown(&summary, clusters)
+	if got := terminal.String(); strings.Contains(got, "b\n") || strings.Contains(got, "\x1b") || strings.Contains(summary.String(), "<img>") {
+		t.Errorf("%q\n%q", got, &summary)
+	}
+}
+
 func TestDrillsWithTheSameResultShareTheirLines(t *testing.T) {
 	var clusters []*try.Cluster
 	for i, matched := range []int{5, 5, 6} {
