@@ -300,7 +300,11 @@ func (c *Cluster) Answer() string {
 	case c.Verdict == Unknown && c.blank:
 		answer += ", because nothing could be checked"
 	case c.outlook != "":
-		answer += ", because " + c.Gaps[0] + also(c.Gaps[1:])
+		others := slices.Clone(c.Gaps[1:])
+		if c.Drill == nil && !c.awaitsDrill() {
+			others = append(others, "the drill did not finish")
+		}
+		answer += ", because " + c.Gaps[0] + also(others)
 	case c.Verdict == Unknown:
 		answer += ", because the drill did not finish"
 	case len(c.Gaps) > 0:

@@ -84,6 +84,19 @@ func TestMissingCRDKeepsTheDrillFromAPlainYes(t *testing.T) {
 	}
 }
 
+func TestOutlookAfterADrill(t *testing.T) {
+	const stuck = "Would come up: not by itself, because Flux is stuck"
+	for want, drill := range map[string]*report.Report{
+		stuck: {Verification: &report.Verification{Rendered: 1, Matched: 1}, RecoveryTimeSeconds: new(1.0)},
+		stuck + "; also, the drill did not finish": {},
+	} {
+		c := Linted([]string{"."}, &lint.Report{Findings: []lint.Finding{{Outlook: lint.Stuck, Gap: "Flux is stuck"}}}, nil)
+		if c.Drilled(drill, "v1.36.3", 0); c.Answer() != want || !c.Incomplete() {
+			t.Errorf("got %q, want %q", c.Answer(), want)
+		}
+	}
+}
+
 func TestVerdictWithContainers(t *testing.T) {
 	const crash = "pod b: container c ended with exit code 1; its log ends with: "
 	failed := func(cause, message string, others ...report.Object) *report.Report {
