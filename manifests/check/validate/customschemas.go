@@ -106,6 +106,11 @@ func parseSchema(gvk schema.GroupVersionKind, content map[string]any) parsedSche
 	if err != nil {
 		return parsedSchema{}
 	}
+	// An embedded resource has apiVersion, kind and metadata, which its schema need not list.
+	(&structural.Visitor{Structural: func(part *structural.Structural) bool {
+		part.XPreserveUnknownFields = part.XPreserveUnknownFields || part.XEmbeddedResource
+		return part.XEmbeddedResource
+	}}).Visit(s)
 	model := s.ToKubeOpenAPI()
 	if model.Properties == nil {
 		model.Properties = map[string]spec.Schema{}
