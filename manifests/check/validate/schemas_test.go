@@ -98,3 +98,14 @@ func TestOwnKinds(t *testing.T) {
 		}
 	}
 }
+
+// Refloat applies on the server side, which refuses an unknown field on every release.
+func TestUnknownFieldsAreDroppedOnEarlierReleases(t *testing.T) {
+	for release, want := range map[string]int{"v1.30.0": 1, "v1.99.0": 0, "": 0} {
+		u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "enabled": true}}
+		all := func(manifests.Object) bool { return true }
+		if got := validate.DropUnknownFields([]manifests.Object{{Unstructured: u}}, release, all); len(got) != want {
+			t.Errorf("%q: %v", release, got)
+		}
+	}
+}

@@ -18,13 +18,14 @@ import (
 // without strict validation. It returns a warning for each. release is as for Schemas.
 func DropUnknownFields(objects []manifests.Object, release string, selected func(manifests.Object) bool) (warnings []manifests.Problem) {
 	custom := definitionsIn(objects)
-	_, supported := builtin.Minor(release)
+	nearest, supported := builtin.Minor(release)
+	knowsFields := supported || nearest == builtin.Oldest // a later release can have further ones
 	for i, o := range objects {
 		if !selected(o) || o.GroupKind() == index.CRD || render.Sealed(o.Object) { // CRDs are large, and have no schema here
 			continue
 		}
 		of := custom.of(o.GroupVersionKind())
-		if supported && builtin.Lookup(o.GroupKind()) != nil {
+		if knowsFields && builtin.Lookup(o.GroupKind()) != nil {
 			of = new(typeOf(o.GroupVersionKind(), release))
 		}
 		if of == nil {
