@@ -107,6 +107,10 @@ func sumQuota(c *checker, it *item, name, part, res string, most resource.Quanti
 			c.report(w.Item, finding{rule: "quota-needs-resources", subject: name, caveat: mayChangePods(c, w),
 				message: fmt.Sprintf("%s of %s has no %s of %s, which %s (%s) requires", silent, w.ID, part, res, it.ID, it.Origin)})
 		}
+		if w.Is(index.Job) && pod.Cmp(most) > 0 {
+			c.report(w.Item, finding{rule: "quota-too-small", subject: name,
+				message: fmt.Sprintf("%s allows %s %s, but one pod of {} requests %s", it.ID, name, most.String(), pod.String())})
+		}
 		for range min(replicas(w), 10_000) {
 			total.Add(pod)
 		}
