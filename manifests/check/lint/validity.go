@@ -43,7 +43,7 @@ func probePorts(c *checker) {
 				port := nested.String(x.raw, at.Fields()...)
 				isName := validation.IsValidPortName(port) == nil && !envsubst.HasPlaceholder([]any{port, x.raw["ports"]})
 				if isName && w.ID.Group == "apps" && !contains(names, port) {
-					c.report(w.Item, finding{rule: "missing-port", subject: x.name,
+					c.report(w.Item, finding{rule: "missing-port", subject: x.name, caveat: mayChangePods(c, w),
 						message: fmt.Sprintf("%s of {} has no port named %s, which its %s uses", x.name, port, at.Fields()[0])})
 				}
 			}
