@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -89,7 +90,7 @@ func KeepAsleep(ctx context.Context, c client.Client, now, until time.Time, reas
 }
 
 // EndHolds deletes the holds of its user that the result of a sleep makes obsolete. After a success, these are the snoozes
-// and wakes that it has overruled. After a failure, it is the hold of KeepAsleep, which could delay a later morning.
+// and wakes that it has overruled. After a refusal, it is the hold of KeepAsleep, which could delay a later morning.
 // It does nothing while the run is unfinished.
 func EndHolds(ctx context.Context, c client.Client, sleep *v1beta1.RecoveryRun) error {
 	a, err := readAgenda(ctx, c, sleep.Namespace)
@@ -101,7 +102,10 @@ func EndHolds(ctx context.Context, c client.Client, sleep *v1beta1.RecoveryRun) 
 		return nil
 	}
 	obsolete := func(h schedules.Hold) bool { return h.Delays() && !h.Stops(sleep) }
-	if a.runs.Items[i].Status.Failure != nil {
+	if run := &a.runs.Items[i]; run.Status.Failure != nil {
+		if recovery.DeletionRequested(run) { // the cluster goes down all the same, and the hold brings it back
+			return nil
+		}
 		obsolete = func(h schedules.Hold) bool { return h.Sleep }
 	}
 	return a.deleteOwn(ctx, c, sleep.Spec.PlanRef.Name, sleep.Spec.RequestedBy, obsolete)

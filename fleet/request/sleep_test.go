@@ -136,11 +136,14 @@ func TestSleepAfterAnEarlyRebuild(t *testing.T) {
 
 func TestHoldsEndWithTheResultOfASleep(t *testing.T) {
 	ended := new(metav1.NewMicroTime(evening))
+	late := v1beta1.RecoveryRunStatus{FinishedAt: ended, Failure: &v1beta1.Failure{}}
+	late.Previous, late.Deletion.RequestedAt = &v1beta1.Incarnation{}, ended
 	for name, test := range map[string]struct {
 		status  v1beta1.RecoveryRunStatus
 		deleted string
 	}{
 		"unfinished": {},
+		"too late":   {status: late},
 		"succeeded":  {v1beta1.RecoveryRunStatus{FinishedAt: ended}, "dev-snooze-dana"},
 		"refused":    {v1beta1.RecoveryRunStatus{FinishedAt: ended, Failure: &v1beta1.Failure{Reason: v1beta1.ReasonWouldLose}}, "dev-sleep-dana"},
 	} {
