@@ -116,21 +116,27 @@ func (l Linter) Check(ctx context.Context, snapshot *git.Snapshot, paths []strin
 	return out, err
 }
 
-// repeats reports whether a part that was not read adds nothing, because Flux or Argo CD deploys all its charts and namespaces.
+// repeats reports whether a part that was not read adds nothing, because Flux or Argo CD deploys its charts to its namespaces.
 func repeats(part manifests.Problem, objects []manifests.Object) bool {
 	only, _ := errors.AsType[*manifests.Confined](part.Err)
 	if only == nil || only.Charts == nil {
 		return false
 	}
+	wanted := sets.New[string]()
+	for _, chart := range only.Charts {
+		wanted.Insert(path.Base(chart))
+	}
 	charts, namespaces := sets.New[string](), sets.New("default")
 	for _, o := range objects {
+		namespace := cmp.Or(valuesOf(o, "spec.targetNamespace", "spec.destination.namespace", "metadata.namespace")...)
 		for _, chart := range valuesOf(o, "spec.chart.spec.chart", "spec.url", "spec.source.chart", "spec.sources.chart") {
-			charts.Insert(path.Base(chart))
+			if name := path.Base(chart); wanted.Has(name) && slices.Contains(only.Namespaces, namespace) {
+				charts.Insert(name)
+				namespaces.Insert(namespace)
+			}
 		}
-		namespaces.Insert(valuesOf(o, "metadata.namespace", "spec.targetNamespace", "spec.destination.namespace")...)
 	}
-	isNew := func(chart string) bool { return !charts.Has(path.Base(chart)) }
-	return namespaces.HasAll(only.Namespaces...) && !slices.ContainsFunc(only.Charts, isNew)
+	return charts.Equal(wanted) && namespaces.HasAll(only.Namespaces...)
 }
 
 func valuesOf(o manifests.Object, fields ...kinds.Path) (all []string) {
