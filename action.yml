@@ -13,7 +13,7 @@ inputs:
     description: Commit or branch whose findings are not reported. Set "" to report all findings
     default: ${{ github.event.pull_request.base.sha }}
   allow-incomplete:
-    description: Succeed with a warning if parts of the repository could not be checked
+    description: Succeed with a warning if parts could not be checked, or if Flux or Argo CD alone would be stuck
     default: "false"
 
 outputs:

@@ -63,7 +63,7 @@ For a tool that Refloat does not run, pass its output: on standard input with -,
 -v prints all findings, and lists every file: deployed to which cluster, not deployed, or not understood.
 
 Exit codes: 0 yes; 1 no; 2 wrong usage, or the repository cannot be read; 3 no error found, but
-not everything could be checked.`,
+not everything could be checked, or Flux or Argo CD alone would be stuck.`,
 		Args: o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.defaultRemoteBases(cmd)
