@@ -295,8 +295,10 @@ func (w withoutKeys) Object(u *unstructured.Unstructured) (bool, error) {
 	if !render.Sealed(u.Object) {
 		return false, nil
 	}
-	w.draft.lacks("Secret %s is encrypted; add its SOPS key to spec.bootstrapSecrets of the plan. "+
-		"Refloat copies that key to the cluster, so use one that decrypts nothing else", u.GetName())
+	if len(w.draft.Plan.Spec.BootstrapSecrets) == 0 { // otherwise, each check and each run tries the keys
+		w.draft.lacks("Secret %s is encrypted; add its SOPS key to spec.bootstrapSecrets of the plan. "+
+			"Refloat copies that key to the cluster, so use one that decrypts nothing else", u.GetName())
+	}
 	maps.DeleteFunc(u.Object, func(field string, _ any) bool { return field != "apiVersion" && field != "kind" && field != "metadata" })
 	return true, nil
 }

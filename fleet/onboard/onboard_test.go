@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -79,5 +80,19 @@ func TestAdoptChecksTheStoredPlan(t *testing.T) {
 				t.Errorf("stored is %v, and adopted %v. Missing: %q", d.Stored, adopted, d.Missing)
 			}
 		})
+	}
+}
+
+func TestAnEncryptedSecretNeedsABootstrapSecret(t *testing.T) {
+	for missing, secrets := range [][]v1beta1.BootstrapSecret{{{}}, nil} {
+		d := &Draft{Plan: &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{BootstrapSecrets: secrets}}}
+		secret := &unstructured.Unstructured{}
+		content := `{apiVersion: v1, kind: Secret, data: {token: "ENC[AES256_GCM,data:AA==,type:str]"}, sops: {mac: x, version: 3.9.0}}`
+		if err := yaml.Unmarshal([]byte(content), &secret.Object); err != nil {
+			t.Fatal(err)
+		}
+		if sealed, err := (withoutKeys{draft: d}).Object(secret); !sealed || err != nil || len(d.Missing) != missing {
+			t.Errorf("with %d bootstrap Secrets: %t, %v, missing %q", len(secrets), sealed, err, d.Missing)
+		}
 	}
 }
