@@ -14,11 +14,14 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
-// mayCreate returns what could create the Secret or ConfigMap that a pod lacks, or nil.
+// mayCreate returns what could create the Secret or ConfigMap that a pod or a custom resource lacks, or nil.
 func (s *state) mayCreate(r reference) *item {
 	gk := r.to.GroupKind()
 	fromPods := slices.ContainsFunc(s.inNamespace[r.to.Namespace], func(w *workload) bool { return w.Item == r.from })
-	if !fromPods || gk != index.Secret && gk != index.ConfigMap {
+	if !fromPods && !r.declared {
+		return nil
+	}
+	if gk != index.Secret && gk != index.ConfigMap {
 		return nil
 	}
 	misspelled := func(it *item) bool {

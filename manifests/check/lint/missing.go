@@ -193,7 +193,7 @@ func whyMayExist(c *checker, e expectation, r reference) (why, gap string) {
 		return w.ID.String() + " may create it", ""
 	}
 	if by := c.mayCreate(r); by != nil {
-		if r.holdsPods() && !c.likelyCreates(by, r) {
+		if awaited := r.holdsPods() || r.declared; awaited && !c.likelyCreates(by, r) {
 			gap = mayNotStart
 		}
 		return by.ID.String() + " may create it", gap
