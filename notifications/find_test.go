@@ -324,7 +324,7 @@ func TestOutageAdvisesOnTheRunOfAUser(t *testing.T) {
 	}{
 		"rebuild":               {run(ofProd), "refloat why r1 -n fleet"},
 		"rebuild for approval":  {run(ofProd, asks), "refloat run approve r1 -n fleet"},
-		"teardown for approval": {run(ofProd, asks, does(v1beta1.OperationTeardown)), "refloat run cancel r1 -n fleet"},
+		"teardown for approval": {run(ofProd, asks, does(v1beta1.OperationTeardown)), "refloat run cancel r1 --reason outage -n fleet"},
 		"drill":                 {run(ofProd, does(v1beta1.OperationDrill)), "refloat rebuild --ungraceful prod -n fleet"},
 		"finished":              {run(ofProd, ended), "refloat rebuild --ungraceful prod -n fleet"},
 		"of another plan":       {run(), "refloat rebuild --ungraceful prod -n fleet"},

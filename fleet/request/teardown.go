@@ -100,8 +100,8 @@ func (a *agenda) caveat(plan *v1beta1.RecoveryPlan) string {
 			return fmt.Sprintf("too late: run %s is already deleting cluster %s. To start it again afterward: refloat wake %s -n %s",
 				run.Name, cluster, plan.Name, plan.Namespace)
 		case run.Spec.Ignores(v1beta1.OverrideHolds):
-			return fmt.Sprintf("the snooze does not stop run %s, which overrides holds and deletes cluster %s. To stop it: refloat run cancel %[1]s",
-				run.Name, cluster)
+			return fmt.Sprintf("the snooze does not stop run %s, which overrides holds and deletes cluster %s. "+
+				"To stop it: refloat run cancel %[1]s -n %[3]s --reason WHY", run.Name, cluster, run.Namespace)
 		case !teardown.Untouched(run):
 			return fmt.Sprintf("run %s is already draining cluster %s, so load balancers and volumes may be gone. "+
 				"To see whether the snooze stopped it: refloat why %[1]s", run.Name, cluster)

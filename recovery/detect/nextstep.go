@@ -46,7 +46,7 @@ func NextStep(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, run *v1bet
 	case run != nil && recovery.AskedUnfenced(run):
 		return step("Decide about the cluster that could not be fenced", "why", run.Name)
 	case run != nil && recovery.AwaitedDigest(run) != "" && run.IsTeardown(): // its approval would bring no cluster back
-		return step("Cancel the teardown that delays the recovery", "run cancel", run.Name)
+		return step("Cancel the teardown that is in the way", "run cancel", run.Name+" --reason outage")
 	case run != nil && recovery.AwaitedDigest(run) != "":
 		return step("Review and approve the run", "run approve", run.Name)
 	case run != nil:

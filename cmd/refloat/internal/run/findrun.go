@@ -51,7 +51,8 @@ func findRun(ctx context.Context, env cli.Env, c client.Reader, key client.Objec
 func requireUnambiguous(ctx context.Context, c client.Reader, key client.ObjectKey, found *v1beta1.RecoveryRun) error {
 	if found.Name == key.Name {
 		if found.Spec.PlanRef.Name != key.Name && c.Get(ctx, key, &v1beta1.RecoveryPlan{}) == nil {
-			return cli.UsageError("%s is the name of a plan, and also of a run of plan %s. Cancel that run: refloat run cancel %[1]s",
+			return cli.UsageError("%s is the name of a plan, and also of a run of plan %s. Cancel that run: "+
+				"refloat run cancel %[1]s --reason WHY",
 				key.Name, found.Spec.PlanRef.Name)
 		}
 		return nil
