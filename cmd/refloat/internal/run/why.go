@@ -27,8 +27,9 @@ func NewWhyCommand(env cli.Env) *cobra.Command {
 		Use:   "why RUN|PLAN|POLICY",
 		Short: "Explain why a run is waiting or failed",
 		Long: `Explain why a run is waiting or failed, since when, what happens next, and what you can do.
-For a plan, it explains the current run, or else the last one. For a failover policy, it explains
-what its signals say, and whether it starts a run. If a plan has the same name, write policy/NAME.`,
+For a plan, it explains the current run, or else the last one, or an outage that no run recovers.
+For a failover policy, it explains what its signals say, and whether it starts a run. If a plan has
+the same name, write policy/NAME.`,
 		Args: cli.OneArg(whichRunOrPlan),
 		RunE: env.OnNamed(func(ctx context.Context, c client.WithWatch, key client.ObjectKey) error {
 			answer, err := explain(ctx, env, c, key)
@@ -61,6 +62,9 @@ func explain(ctx context.Context, env cli.Env, c client.Client, key client.Objec
 	if err != nil {
 		return why.Answer{}, err
 	}
+	if policy := overshadowing(ctx, c, key, run); policy != nil {
+		return explainPolicy(ctx, c, policy)
+	}
 	home, err := env.Home()
 	answer := why.Explain(run, time.Now(), home)
 	// A user who cannot read the plan gets the answer without its recovery points.
@@ -68,6 +72,26 @@ func explain(ctx context.Context, env cli.Env, c client.Client, key client.Objec
 		answer.OfferPoint(run, plan, home)
 	}
 	return answer, err
+}
+
+// overshadowing returns the policy that reports an outage of the named plan, if the run that was found for the plan
+// does nothing about that outage. Otherwise, and for a user who cannot read policies, it returns nil.
+func overshadowing(ctx context.Context, c client.Reader, named client.ObjectKey, run *v1beta1.RecoveryRun) *v1beta1.FailoverPolicy {
+	policies := &v1beta1.FailoverPolicyList{}
+	if run.Name == named.Name || c.List(ctx, policies, client.InNamespace(named.Namespace)) != nil {
+		return nil
+	}
+	for _, policy := range policies.Items {
+		outage := detect.Unresolved(&policy)
+		if outage == nil || detect.PlanOf(&policy, outage) != named.Name {
+			continue
+		}
+		earlier := run.Finished() && run.Status.FinishedAt.Time.Before(outage.Since.Time)
+		if earlier || run.IsTeardown() || run.IsDrill() {
+			return &policy
+		}
+	}
+	return nil
 }
 
 // explainPolicy also reads the runs, so that it does not advise a second run while a user's own is at work.

@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/report/why"
+	"github.com/refloat-dev/refloat/recovery/states"
 )
 
 func TestWhyUsesTheZoneOfTheTerminal(t *testing.T) {
@@ -90,6 +91,36 @@ func TestWhyOfAPolicyAdvisesNoSecondRun(t *testing.T) {
 		answer, err := explain(t.Context(), cli.Env{}, c, client.ObjectKey{Namespace: "fleet", Name: "policy/watch"})
 		if err != nil || len(answer.Do) != 1 || !strings.Contains(answer.Do[0], want) {
 			t.Errorf("during a %s: %q, %v", operation, answer.Do, err)
+		}
+	}
+}
+
+func TestWhyOfAPlanInAnOutage(t *testing.T) {
+	since := time.Date(2026, 1, 2, 3, 0, 0, 0, time.UTC)
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: inFleet("watch")}
+	policy.Spec.PlanRef.Name, policy.Status.Outages = "prod", []v1beta1.Outage{{}}
+	policy.Status.Outages[0].Since.Time = since
+	before, after := new(metav1.NewMicroTime(since.Add(-time.Hour))), new(metav1.NewMicroTime(since.Add(time.Hour)))
+	for name, test := range map[string]struct {
+		named     string
+		operation v1beta1.Operation
+		finished  *metav1.MicroTime
+		outage    bool
+	}{
+		"an earlier rebuild":  {"prod", v1beta1.OperationRebuild, before, true},
+		"a teardown":          {"prod", v1beta1.OperationTeardown, nil, true},
+		"a drill":             {"prod", v1beta1.OperationDrill, nil, true},
+		"a running rebuild":   {"prod", v1beta1.OperationRebuild, nil, false},
+		"a later rebuild":     {"prod", v1beta1.OperationRebuild, after, false},
+		"the name of the run": {"by-hand", v1beta1.OperationTeardown, nil, false},
+	} {
+		run := &v1beta1.RecoveryRun{ObjectMeta: inFleet("by-hand")}
+		run.Spec.PlanRef.Name, run.Spec.Operation, run.Status.FinishedAt = "prod", test.operation, test.finished
+		c := fakeapi.Management(t, interceptor.Funcs{}, policy.DeepCopy(), run)
+		env := cli.Env{Access: &cli.Access{}, Err: &strings.Builder{}}
+		answer, _ := explain(t.Context(), env, c, client.ObjectKey{Namespace: "fleet", Name: test.named}) // it has no kubeconfig
+		if (answer.State == states.Outage) != test.outage || answer.Plan != "prod" {
+			t.Errorf("%s: %+v", name, answer)
 		}
 	}
 }
