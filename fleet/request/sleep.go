@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -89,7 +90,7 @@ func KeepAsleep(ctx context.Context, c client.Client, now, until time.Time, reas
 	return a.sleeps(plan, now)
 }
 
-// EndHolds deletes the holds of its user that the result of a sleep makes obsolete. After a success, these are the snoozes
+// EndHolds deletes the holds of the caller that the result of a sleep makes obsolete. After a success, these are the snoozes
 // and wakes that it has overruled. After a refusal, it is the hold of KeepAsleep, which could delay a later morning.
 // It does nothing while the run is unfinished.
 func EndHolds(ctx context.Context, c client.Client, sleep *v1beta1.RecoveryRun) error {
@@ -108,7 +109,8 @@ func EndHolds(ctx context.Context, c client.Client, sleep *v1beta1.RecoveryRun) 
 		}
 		obsolete = func(h schedules.Hold) bool { return h.Sleep }
 	}
-	return a.deleteOwn(ctx, c, sleep.Spec.PlanRef.Name, sleep.Spec.RequestedBy, obsolete)
+	user, _ := username.Ask(ctx, c) // the run may be that of another user. An unknown user has no holds
+	return a.deleteOwn(ctx, c, sleep.Spec.PlanRef.Name, user, obsolete)
 }
 
 // KeepAwake keeps a cluster up until a time. Then its schedule deletes it, if it would be down without the wake. A cluster

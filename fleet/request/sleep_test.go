@@ -156,7 +156,7 @@ func TestHoldsEndWithTheResultOfASleep(t *testing.T) {
 					holds = append(holds, holdBy(user, prefix, evening.Add(time.Hour)))
 				}
 			}
-			c := management(t, append(holds, run)...)
+			c := asDana{management(t, append(holds, run)...)}
 			if err := EndHolds(t.Context(), c, run); err != nil {
 				t.Fatal(err)
 			}

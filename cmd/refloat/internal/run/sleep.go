@@ -35,17 +35,7 @@ rebuilds it after that time instead, or the next morning if that time is at nigh
 			if err != nil {
 				return err
 			}
-			if now := time.Now(); length > 0 {
-				message, err := request.KeepAsleep(cmd.Context(), c, now, now.Add(length), cmp.Or(o.reason, "asleep"), plan)
-				if err != nil {
-					return notCreated(err)
-				}
-				if request.Down(cmd.Context(), c, plan) {
-					env.Say("%s", message)
-					return nil
-				}
-			}
-			return sleep(cmd.Context(), env, c, plan, o)
+			return sleep(cmd.Context(), env, c, plan, length, o)
 		},
 	}
 	o.addFlags(cmd.Flags())
@@ -53,27 +43,38 @@ rebuilds it after that time instead, or the next morning if that time is at nigh
 	return cmd
 }
 
-func sleep(ctx context.Context, env cli.Env, c client.WithWatch, plan *v1beta1.RecoveryPlan, o *runOptions) error {
-	op := Operation{operation: v1beta1.OperationTeardown, use: "sleep"}
-	if run := request.Underway(ctx, c, plan, op.operation); run != nil {
-		return attach(ctx, env, c, run, op, o)
+func sleep(ctx context.Context, env cli.Env, c client.WithWatch, plan *v1beta1.RecoveryPlan, length time.Duration, o *runOptions) error {
+	var message string
+	var err, result error
+	if now := time.Now(); length > 0 {
+		if message, err = request.KeepAsleep(ctx, c, now, now.Add(length), cmp.Or(o.reason, "asleep"), plan); err != nil {
+			return notCreated(err)
+		}
 	}
-	if request.Down(ctx, c, plan) {
+	op := Operation{operation: v1beta1.OperationTeardown, use: "sleep"}
+	run := request.Underway(ctx, c, plan, op.operation)
+	switch {
+	case run != nil:
+		result = attach(ctx, env, c, run, op, o)
+	case !request.Down(ctx, c, plan):
+		if run, message, err = request.Sleep(ctx, c, time.Now(), o.reason, plan); err != nil {
+			return notCreated(err)
+		}
+		result = followNew(ctx, env, c, run, op, o)
+	case length > 0:
+		env.Say("%s", message)
+		return nil
+	default:
 		env.Say("cluster %s is already down. To start it: refloat wake %s -n %s", plan.Spec.Cluster.Name, plan.Name, plan.Namespace)
 		return nil
 	}
-	run, message, err := request.Sleep(ctx, c, time.Now(), o.reason, plan)
-	if err != nil {
-		return notCreated(err)
-	}
-	result := followNew(ctx, env, c, run, op, o)
 	if o.detach || ctx.Err() != nil {
 		return result
 	}
 	if err := request.EndHolds(ctx, c, run); err != nil {
 		env.Say("warning: your holds for plan %s still apply: %v", plan.Name, err)
 	}
-	if result == nil {
+	if result == nil && message != "" {
 		env.Say("%s", message)
 	}
 	return result
