@@ -118,22 +118,26 @@ func (i *Importer) WithoutPlan(ctx context.Context) (names []string, err error) 
 // Import drafts the plan for a Cluster. With adopt, it allows Refloat to delete the Cluster if
 // nothing else is missing, and prefers the stored plan to a draft. A Cluster that does not exist is a capi.NotFoundError.
 func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft, error) {
-	clusters := i.clusters.For(name) // the plan gets the name of the Cluster
+	d := &Draft{Plan: &v1beta1.RecoveryPlan{Namespace: i.namespace, Name: name}} // a new plan gets the name of the Cluster
+	d.Plan.Spec.Cluster.Name = name
+	var stored *v1beta1.RecoveryPlan
+	var err error
+	if adopt && !i.options.given() {
+		if stored, err = i.storedFor(ctx, name); err != nil {
+			return nil, err
+		}
+	}
+	clusters := i.clusters.For(cmp.Or(stored, d.Plan).Name)
 	obs, err := clusters.Observe(ctx, i.namespace, name)
 	if err != nil || !obs.Exists {
 		return nil, cmp.Or[error](err, &capi.NotFoundError{Namespace: i.namespace, Name: name})
 	}
-	d := &Draft{Plan: &v1beta1.RecoveryPlan{Namespace: i.namespace, Name: name}}
-	d.Plan.Spec.Cluster.Name = name
 	if err := i.fromOwner(ctx, d, obs); err != nil {
 		d.Notes = append(d.Notes, err.Error())
 	}
-	if adopt && !i.options.given() {
-		if err := i.fromStored(ctx, d); err != nil {
-			return nil, err
-		}
-	}
-	if !d.Stored {
+	if stored != nil {
+		d.Plan, d.Stored = stored, true
+	} else {
 		i.fromOptions(&d.Plan.Spec)
 		i.fromRepository(ctx, d)
 		i.findState(ctx, d, obs)
@@ -151,19 +155,21 @@ func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft,
 	return d, nil
 }
 
-// fromStored replaces the draft with the plan of that name, if it exists and is for this Cluster.
-func (i *Importer) fromStored(ctx context.Context, d *Draft) error {
-	plan, err := access.Optional[v1beta1.RecoveryPlan](ctx, i.client, "plan", i.namespace, d.Plan.Name)
-	if meta.IsNoMatchError(err) { // Refloat is not installed yet
-		return nil
+// storedFor returns the plan for a Cluster; nil if there is none. Of several, it takes only one with the same name.
+func (i *Importer) storedFor(ctx context.Context, name string) (*v1beta1.RecoveryPlan, error) {
+	list := &v1beta1.RecoveryPlanList{}
+	if err := i.client.List(ctx, list, client.InNamespace(i.namespace)); err != nil && !meta.IsNoMatchError(err) {
+		return nil, err
 	}
-	if plan == nil {
-		return err
+	plans := slices.DeleteFunc(list.Items, func(p v1beta1.RecoveryPlan) bool {
+		return p.Spec.Cluster.Name != name || p.Spec.Cluster.ManagementClusterSecretRef != nil
+	})
+	for _, plan := range plans {
+		if plan.Name == name || len(plans) == 1 {
+			return &plan, nil
+		}
 	}
-	if cluster := plan.Spec.Cluster; cluster.Name == d.Plan.Name && cluster.ManagementClusterSecretRef == nil {
-		d.Plan, d.Stored = plan, true
-	}
-	return nil
+	return nil, nil
 }
 
 func (i *Importer) fromOptions(spec *v1beta1.RecoveryPlanSpec) {

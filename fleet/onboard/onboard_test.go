@@ -1,6 +1,7 @@
 package onboard
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 	"testing"
@@ -39,12 +40,14 @@ assume: {secrets: [shop/prod-kubeconfig], kinds: [{group: example.com, kind: Wid
 
 func TestAdoptChecksTheStoredPlan(t *testing.T) {
 	for name, test := range map[string]struct {
+		plan            string
 		cluster, state  string
 		options         Options
 		adopt           bool
 		stored, adopted bool
 	}{
 		"it is complete":             {cluster: "dev", state: "apps", adopt: true, stored: true, adopted: true},
+		"it has another name":        {plan: "shop", cluster: "dev", state: "apps", adopt: true, stored: true, adopted: true},
 		"it has a wrong path":        {cluster: "dev", state: "typo", adopt: true, stored: true},
 		"it is for another cluster":  {cluster: "prod", state: "apps", adopt: true},
 		"the user asks for a draft":  {cluster: "dev", state: "apps"},
@@ -63,7 +66,7 @@ func TestAdoptChecksTheStoredPlan(t *testing.T) {
 			}
 			repo := gittest.NewRepo(t)
 			repo.Commit(files)
-			plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: "dev", Spec: v1beta1.RecoveryPlanSpec{
+			plan := &v1beta1.RecoveryPlan{Namespace: "fleet", Name: cmp.Or(test.plan, "dev"), Spec: v1beta1.RecoveryPlanSpec{
 				Source:  v1beta1.GitSource{URL: "file://" + repo.Git("rev-parse", "--show-toplevel")},
 				Cluster: v1beta1.ClusterTemplate{Name: test.cluster, Path: "cluster"},
 				State:   []v1beta1.StatePath{{Path: test.state}},
@@ -73,10 +76,10 @@ func TestAdoptChecksTheStoredPlan(t *testing.T) {
 			}
 			d, err := New(management.Store, "fleet", test.options).Import(t.Context(), "dev", test.adopt)
 			cluster := &clusterv1.Cluster{}
-			if err := errors.Join(err, management.Store.Get(t.Context(), client.ObjectKeyFromObject(plan), cluster)); err != nil {
+			if err := errors.Join(err, management.Store.Get(t.Context(), client.ObjectKey{Namespace: "fleet", Name: "dev"}, cluster)); err != nil {
 				t.Fatal(err)
 			}
-			if adopted := cluster.Annotations[keys.AnnotationAdopt] != ""; d.Stored != test.stored || adopted != test.adopted {
+			if adopted := cluster.Annotations[keys.AnnotationAdopt] != "" && cluster.Annotations[keys.AnnotationPlan] == plan.Name; d.Stored != test.stored || adopted != test.adopted {
 				t.Errorf("stored is %v, and adopted %v. Missing: %q", d.Stored, adopted, d.Missing)
 			}
 		})
