@@ -142,14 +142,14 @@ func TestImportOfAnExistingCluster(t *testing.T) {
 	documents := strings.Split(whole, "\n---\n")
 	repo := newRepository(t, map[string]string{"cluster/cluster.yaml": strings.Join(documents[:2], "\n---\n"), "state/a.yaml": oneConfigMap})
 	command := []string{"cluster", "import", name, "--git", "file://" + repo.dir, "--cluster-path", "cluster", "--path", "state", "--adopt"}
-	box.run(t, command...).says(t, 0, "refers to KubeadmControlPlane imported, which is not in the cluster path", "kubectl annotate")
+	box.run(t, command...).says(t, 1, "refers to KubeadmControlPlane imported, which is not in the cluster path", "kubectl annotate")
 
 	withoutWorkers := slices.DeleteFunc(slices.Clone(documents), func(d string) bool { return strings.Contains(d, "\nkind: MachineDeployment\n") })
 	repo.commit(t, map[string]string{"cluster/cluster.yaml": strings.Join(withoutWorkers, "\n---\n")})
-	box.run(t, command...).says(t, 0, "Add MachineDeployment imported-workers", "kubectl annotate")
+	box.run(t, command...).says(t, 1, "Add MachineDeployment imported-workers", "kubectl annotate")
 
 	repo.commit(t, map[string]string{"cluster/cluster.yaml": example(t, "kubeadm") + "\n---\n" + documents[len(documents)-1]})
-	box.run(t, command...).says(t, 0, "refers to ConfigMap imported-network, which would be deleted")
+	box.run(t, command...).says(t, 1, "refers to ConfigMap imported-network, which would be deleted")
 
 	repo.commit(t, map[string]string{"cluster/cluster.yaml": whole})
 	imported := box.must(t, command...)

@@ -75,11 +75,12 @@ func TestAdoptChecksTheStoredPlan(t *testing.T) {
 				t.Fatal(err)
 			}
 			d, err := New(management.Store, "fleet", test.options).Import(t.Context(), "dev", test.adopt)
-			cluster := &clusterv1.Cluster{}
-			if err := errors.Join(err, management.Store.Get(t.Context(), client.ObjectKey{Namespace: "fleet", Name: "dev"}, cluster)); err != nil {
+			cluster := &clusterv1.Cluster{Namespace: "fleet", Name: "dev"}
+			if err := errors.Join(err, management.Store.Get(t.Context(), client.ObjectKeyFromObject(cluster), cluster)); err != nil {
 				t.Fatal(err)
 			}
-			if adopted := cluster.Annotations[keys.AnnotationAdopt] != "" && cluster.Annotations[keys.AnnotationPlan] == plan.Name; d.Stored != test.stored || adopted != test.adopted {
+			adopted := cluster.Annotations[keys.AnnotationAdopt] != "" && cluster.Annotations[keys.AnnotationPlan] == plan.Name
+			if d.Stored != test.stored || adopted != test.adopted {
 				t.Errorf("stored is %v, and adopted %v. Missing: %q", d.Stored, adopted, d.Missing)
 			}
 		})

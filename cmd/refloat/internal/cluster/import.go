@@ -30,7 +30,7 @@ Refloat can rebuild it. If Flux or Argo CD applies the Cluster, Refloat takes th
 paths from there. Paths can use ${CLUSTER_NAME}. Nothing is changed without --adopt.
 
 Apply the plan and drill it. Then hand the Cluster over with just its name and --adopt: Refloat
-checks the plan that you applied, and writes no new one.`,
+checks the plan that you applied, and writes no new one. If something is missing, it exits with 1.`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 || o.all == (len(args) == 1) {
 				return cli.UsageError("cluster import needs the name of one Cluster, or --all")
@@ -64,6 +64,10 @@ func (o *importOptions) run(ctx context.Context, env cli.Env, names []string) er
 		}
 		env.Say("namespace %s has %s without a plan", namespace, text.Count(len(names), "Cluster"))
 	}
+	return o.importEach(ctx, env, importer, names)
+}
+
+func (o *importOptions) importEach(ctx context.Context, env cli.Env, importer *onboard.Importer, names []string) (result error) {
 	for _, name := range names {
 		draft, err := importer.Import(ctx, name, o.adopt)
 		if _, absent := errors.AsType[*capi.NotFoundError](err); absent {
@@ -75,8 +79,11 @@ func (o *importOptions) run(ctx context.Context, env cli.Env, names []string) er
 		if err := printDraft(env, draft); err != nil {
 			return err
 		}
+		if o.adopt && len(draft.Missing) > 0 {
+			result = cli.ErrFailed
+		}
 	}
-	return nil
+	return result
 }
 
 func printDraft(env cli.Env, d *onboard.Draft) error {
