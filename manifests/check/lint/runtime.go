@@ -68,16 +68,21 @@ func waitingFor(c *checker, objects []*item) (definitions []*item) {
 	return definitions
 }
 
-// besideRelease reports custom resources whose CRD comes from a definition that their own unit declares.
+// besideRelease reports custom resources whose CRD comes from a definition or a package that their own unit declares.
 func besideRelease(c *checker) {
 	all := groups{}
 	for _, it := range c.Items {
-		crd, defined := c.Definition(it.ID.GroupKind())
+		var source *item
+		if crd, defined := c.Definition(it.ID.GroupKind()); defined {
+			source = crd.By
+		} else if c.unknownKind(it.ID.GroupKind()) {
+			source = c.installer(it.ID.Group)
+		}
 		applier := c.dryRunBy(it)
-		if !defined || applier == nil || crd.By.Origin.Unit == it.Origin.Unit {
+		if source == nil || applier == nil {
 			continue
 		}
-		if by := leadingTo(c, crd.By, it.Origin.Unit); by != nil {
+		if by := leadingTo(c, source, it.Origin.Unit); by != nil && !by.Is(index.CRD) { // both tools apply a CRD first
 			all.add(it, finding{rule: "resource-beside-its-release", subject: by.ID.String(), stuck: applier,
 				message: fmt.Sprintf("%s would be stuck on a new cluster: %s has {}, but the CRD comes from %s, which it has not applied yet",
 					applier.name, it.Origin.Unit, by.ID)})
@@ -99,9 +104,12 @@ func (s *state) dryRunBy(it *item) *gitopsTool {
 	return nil
 }
 
-// leadingTo returns the definition in a unit that deploys an object, or nil. It follows nested ones only for Flux, because
-// Applications can manage each other.
+// leadingTo returns an object if it is in a unit, or else the definition in the unit that deploys it, or nil. It follows nested
+// ones only for Flux, because Applications can manage each other.
 func leadingTo(c *checker, it *item, unit string) *item {
+	if it.Origin.Unit == unit {
+		return it
+	}
 	for range c.units { // a root deploys itself
 		if it = c.definitionOf(it); it == nil || it.Origin.Unit == unit {
 			return it
