@@ -119,17 +119,10 @@ func (s *state) crdSupplier(group string) *workload {
 	return s.supplier(manifests.NewID(index.CRD, "", ""), regexp.MustCompile(`\b(`+strings.Join(words, "|")+`)`))
 }
 
-// feedsPods reports whether pods wait for a Secret that is made with a credential, such as that of a secret store or an issuer.
-func (s *state) feedsPods(credential reference) bool {
-	users := map[manifests.ID]bool{credential.from.ID: credential.declared}
-	for _, r := range s.refs {
-		if r.declared && s.target(r.to) == credential.from {
-			users[r.from.ID] = true
-		}
-	}
-	return slices.ContainsFunc(s.refs, func(r reference) bool {
-		maker, _ := s.produced.Maker(r.to)
-		return users[maker] && !r.soft && r.holdsPods()
+// feedsSecrets reports whether Secrets are made with a credential, such as that of a secret store or an issuer that is in use.
+func (s *state) feedsSecrets(credential reference) bool {
+	return credential.declared || slices.ContainsFunc(s.refs, func(r reference) bool {
+		return r.declared && s.target(r.to) == credential.from && r.from.Facts().Creates != nil
 	})
 }
 

@@ -208,8 +208,8 @@ func whyMayExist(c *checker, e expectation, r reference) (why, gap string) {
 		return "", "Argo CD needs an AppProject that is not in the repository"
 	case r.soft && r.holdsPods(): // the soft references of pods are their pull Secrets
 		return "", "pods with private images do not start until you create {}"
-	case r.soft && c.feedsPods(r): // no error, because the first credential is often created with the cluster
-		return "", "pods do not start until you create {}, the key to their Secrets"
+	case r.soft && c.feedsSecrets(r): // no error, because the first credential is often created with the cluster
+		return "", "other Secrets are missing until you create {}"
 	}
 	return "", ""
 }
