@@ -57,6 +57,7 @@ func assume(c *checker) (needs []Need) {
 		}
 		return need.What != ""
 	})
+	needs = append(needs, namedSecrets(c)...)
 	if needsKey := noteSecretValues(c); needsKey && !slices.Contains(needs, someSOPSKey) {
 		needs = append(needs, someSOPSKey)
 	}
@@ -64,7 +65,7 @@ func assume(c *checker) (needs []Need) {
 		needs = text.Without(needs, someSOPSKey)
 	}
 	slices.SortFunc(needs, func(a, b Need) int { return strings.Compare(strings.ToLower(a.What), strings.ToLower(b.What)) })
-	return needs
+	return slices.Compact(needs)
 }
 
 // someSOPSKey is the need if no Kustomization names the Secret.
@@ -125,6 +126,18 @@ func neededByHand(c *checker, f Finding) Need {
 		return Need{}
 	}
 	return object(f.Missing, "created as in "+file)
+}
+
+// namedSecrets turns the errors about Secrets that the README names into warnings, and returns them as needs. The text may say
+// anything about them, so a gap remains.
+func namedSecrets(c *checker) (needs []Need) {
+	for i, f := range c.found {
+		if f.Rule == "missing-secret" && f.Severity == Error && inReadme(c, []string{"`" + f.Missing.Name + "`"}) {
+			c.found[i].Severity, c.found[i].Gap = Warning, "only if you create {} by hand"
+			needs = append(needs, object(f.Missing, "which README.md names"))
+		}
+	}
+	return needs
 }
 
 // neededSource covers the source of this repository, if the installer of Flux creates it.
