@@ -84,6 +84,13 @@ func unreadNames(parts []*item) string {
 	return "one of the charts or sources that were not rendered"
 }
 
+// providerWords has the cluster-scoped kinds that few charts have, with words in the names of those charts.
+var providerWords = map[string][]string{
+	"IngressClass":     {"ingress"},
+	"PersistentVolume": {"storage", "volume"},
+	"StorageClass":     {"storage", "csi", "provisioner"},
+}
+
 // likelyHas reports whether a part that was not read is a usual source of an object. A chart or an Application can have
 // objects anywhere, but nearly always keeps to its namespace.
 func likelyHas(part *item, missing manifests.ID) bool {
@@ -93,9 +100,9 @@ func likelyHas(part *item, missing manifests.ID) bool {
 		return true
 	case missing.GroupKind() == index.Namespace:
 		return missing.Name == home
-	case missing.GroupKind() == index.IngressClass:
+	case providerWords[missing.Kind] != nil:
 		product, _, _ := strings.Cut(missing.Name, "-")
-		return text.ContainsAny(part.ID.Name+" "+home, product, "ingress")
+		return text.ContainsAny(part.ID.Name+" "+home, append(providerWords[missing.Kind], product)...)
 	}
 	return missing.Namespace == "" || missing.Namespace == home
 }

@@ -45,9 +45,11 @@ func volumeOf(c *checker, it *item, claim map[string]any, name string) {
 	switch volume := nested.String(claim, "spec", "volumeName"); {
 	case slices.ContainsFunc(c.OfKind(index.Volume), func(pv *item) bool { return fits(pv, claim, it.ID.Namespace, name) }):
 	case volume != "":
+		missing := manifests.NewID(index.Volume, "", volume)
 		c.report(it, finding{
 			rule:    "missing-volume",
-			subject: name,
+			subject: missing.String(),
+			missing: missing,
 			by:      c.brings(""),
 			message: "{} names PersistentVolume " + volume + ", which is missing",
 		})
