@@ -154,7 +154,12 @@ func precedes(c *checker, crd, it *item) bool {
 	if crd.Origin.Unit == it.Origin.Unit {
 		return !inEarlierWave(it, crd)
 	}
-	before := manifests.Reachable([]string{it.Origin.Unit}, func(name string) (earlier []string) {
+	return unitsUpTo(c, it.Origin.Unit)[crd.Origin.Unit] || c.units[crd.Origin.Unit].Definition.Name == ""
+}
+
+// unitsUpTo returns a unit and those that Flux or Argo CD applies before it.
+func unitsUpTo(c *checker, unit string) map[string]bool {
+	return manifests.Reachable([]string{unit}, func(name string) (earlier []string) {
 		for _, d := range c.units[name].After {
 			earlier = append(earlier, d.Unit)
 		}
@@ -163,5 +168,30 @@ func precedes(c *checker, crd, it *item) bool {
 		}
 		return earlier
 	})
-	return before[crd.Origin.Unit] || c.units[crd.Origin.Unit].Definition.Name == ""
+}
+
+// lateNamespaces reports Kustomizations of Flux with objects in a namespace that only later units create.
+func lateNamespaces(c *checker) {
+	makers := map[string][]string{}
+	for _, o := range c.in.Objects { // the index has only one of several copies
+		if o.Unstructured != nil && o.GroupKind() == index.Namespace && !builtin.Namespace(o.GetName()) {
+			makers[o.GetName()] = append(makers[o.GetName()], o.Origin.Unit)
+		}
+	}
+	for secret := range c.bootstrapSecrets {
+		delete(makers, secret.Namespace)
+	}
+	all := groups{}
+	for _, it := range c.Items {
+		ns, own := it.ID.Namespace, it.Origin.Unit
+		inTime := func(unit string) bool { return unit == own || !unitsUpTo(c, unit)[own] }
+		ofFlux := c.units[own].Definition.GroupKind() == index.FluxKustomization
+		if ofFlux && makers[ns] != nil && !slices.ContainsFunc(makers[ns], inTime) {
+			all.add(it, finding{rule: "missing-namespace", severity: Warning, subject: ns, stuck: fluxTool,
+				missing: manifests.NewID(index.Namespace, "", ns), fix: "Move the Namespace to this Kustomization or an earlier one.",
+				message: fmt.Sprintf("Flux would be stuck on a new cluster: %s has {}, but Namespace %s comes from %s, which waits for it",
+					own, ns, makers[ns][0])})
+		}
+	}
+	all.report(c)
 }
