@@ -199,6 +199,9 @@ func findingsOf(r *Report) (rows []Row) {
 		failure := fmt.Sprintf("%s (%s): %s", f.Phase, f.Reason, f.Message)
 		rows = append(rows, Row{Name: "ended in", Value: text.Line(failure, maxParagraph), Rating: resultOf(r).Rating})
 	}
+	if a := r.Approval; a != nil && a.At == nil && r.FinishedAt == nil {
+		rows = append(rows, Row{Name: "if approved", Value: text.Line(strings.Join(a.Consequences, " "), 2*maxParagraph), Rating: Warning})
+	}
 	if v := r.Verification; v != nil {
 		objects := fmt.Sprintf("%d of %d in the cluster match their manifests%s.", v.Matched, v.Rendered, counted(v.Unhealthy, "unhealthy"))
 		if added := guardsOf(r); added > 0 {

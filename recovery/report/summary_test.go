@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -219,5 +220,18 @@ func TestShortenedReportCountsTheGuards(t *testing.T) {
 	wantSummary(t, r, "The drill added 1 of the 3", "restrict connections")
 	if len(r.Drilled) != keptDetails+1 {
 		t.Errorf("it keeps %d changes", len(r.Drilled))
+	}
+}
+
+func TestSummarySaysWhatAnApprovalWouldDo(t *testing.T) {
+	r := &Report{Operation: v1beta1.OperationFailover, Approval: &Approval{Consequences: []string{"Cluster eu will be deleted.", "Volume db starts empty."}}}
+	says := func() bool {
+		return slices.ContainsFunc(findingsOf(r), func(row Row) bool { return row.Value == "Cluster eu will be deleted. Volume db starts empty." })
+	}
+	if !says() {
+		t.Errorf("while the run waits: %+v", findingsOf(r))
+	}
+	if r.Approval.At = new(time.Unix(0, 0)); says() {
+		t.Errorf("after the approval: %+v", findingsOf(r))
 	}
 }
