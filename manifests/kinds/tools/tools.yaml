@@ -59,12 +59,6 @@
   contains: '(?ms)^\s*resource\s+"helm_release".*^\s*chart\s*=\s*"(argo-cd|flux2)"'
   lacks: '(?s)resource\s+"helm_release".*resource\s+"helm_release"|resource\s+"(kubectl_|kustomization_|kubernetes_[^n])|extraObjects'
   bootstraps: true
-# So does one that adds the root with the chart argocd-apps. A third chart is that of a release or of another Application.
-- name: Terraform
-  files: ["*.tf", "*.tofu"]
-  contains: '(?ms)^\s*chart\s*=\s*"argo-cd".*^\s*chart\s*=\s*"argocd-apps"'
-  lacks: '(?s)(\bchart"?\s*[=:].*){3}|resource\s+"(kubectl_|kustomization_|kubernetes_[^n])|extraObjects'
-  bootstraps: true
 - name: Terraform
   files: ["*.tf", "*.tofu", "*.tf.json", "*.tofu.json"]
   contains: '(?m)(^\s*resource\s+|"resource"\s*:(?s:.*))"(helm_release|kubectl_manifest|kustomization_resource|kubernetes_(manifest|deployment|stateful_set|daemon_?set|cron_job))'
