@@ -75,7 +75,7 @@ func besideRelease(c *checker) {
 		var source *item
 		if crd, defined := c.Definition(it.ID.GroupKind()); defined {
 			source = crd.By
-		} else if c.unknownKind(it.ID.GroupKind()) {
+		} else if c.installedLater(it.ID.GroupKind()) {
 			source = c.installer(it.ID.Group)
 		}
 		applier := c.dryRunBy(it)
@@ -172,10 +172,14 @@ func unitsUpTo(c *checker, unit string) map[string]bool {
 
 // lateNamespaces reports Kustomizations of Flux with objects in a namespace that only later units create.
 func lateNamespaces(c *checker) {
-	makers := map[string][]string{}
+	makers, before := map[string][]string{}, map[string]map[string]bool{}
 	for _, o := range c.in.Objects { // the index has only one of several copies
 		if o.Unstructured != nil && o.GroupKind() == index.Namespace && !builtin.Namespace(o.GetName()) {
-			makers[o.GetName()] = append(makers[o.GetName()], o.Origin.Unit)
+			unit := o.Origin.Unit
+			makers[o.GetName()] = append(makers[o.GetName()], unit)
+			if before[unit] == nil {
+				before[unit] = unitsUpTo(c, unit)
+			}
 		}
 	}
 	for secret := range c.bootstrapSecrets {
@@ -184,7 +188,7 @@ func lateNamespaces(c *checker) {
 	all := groups{}
 	for _, it := range c.Items {
 		ns, own := it.ID.Namespace, it.Origin.Unit
-		inTime := func(unit string) bool { return unit == own || !unitsUpTo(c, unit)[own] }
+		inTime := func(unit string) bool { return unit == own || !before[unit][own] }
 		ofFlux := c.units[own].Definition.GroupKind() == index.FluxKustomization
 		if ofFlux && makers[ns] != nil && !slices.ContainsFunc(makers[ns], inTime) {
 			all.add(it, finding{rule: "missing-namespace", severity: Warning, subject: ns, stuck: fluxTool,
