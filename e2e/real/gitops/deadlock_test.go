@@ -5,7 +5,12 @@ package gitops
 import (
 	"fmt"
 	"maps"
+	"strings"
 	"testing"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // waitingParent is a Kustomization that waits for its child, which depends on it.
@@ -38,4 +43,69 @@ func TestFluxIsStuckAsPredicted(t *testing.T) {
 		}
 		return nil
 	})
+}
+
+// lateNamespace is a Kustomization with an object in a namespace, and one with that Namespace, which depends on it.
+var lateNamespace = map[string]string{
+	"root/settings.yaml": `{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization,
+  metadata: {name: settings, namespace: flux-system},
+  spec: {interval: 24h, path: ./settings, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}}`,
+	"root/shop.yaml": `{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization,
+  metadata: {name: shop, namespace: flux-system},
+  spec: {interval: 24h, dependsOn: [{name: settings}], path: ./shop, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}}`,
+	"settings/settings.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: shop}}`,
+	"shop/namespace.yaml":    `{apiVersion: v1, kind: Namespace, metadata: {name: shop}}`,
+}
+
+func TestFluxIsStuckAtALateNamespace(t *testing.T) {
+	b := start(t, flux)
+	b.commit(lateNamespace)
+	b.Says(0, "Flux alone would be stuck", "lint", "--git", b.dir, "--path", flux.entry, "--offline")
+
+	c := b.fillByTool("twin")
+	await(t, "Flux to miss the namespace", func() error {
+		ready := map[string]map[string]any{}
+		for _, u := range c.list(kustomizations) {
+			ready[u.GetName()] = condition(&u, "Ready")
+		}
+		missed := strings.Contains(nested.String(ready["settings"], "message"), `namespaces "shop" not found`)
+		if !missed || ready["shop"]["reason"] != "DependencyNotReady" {
+			return fmt.Errorf("the Kustomizations have the conditions %v", ready)
+		}
+		return nil
+	})
+}
+
+// besideItsPackage has a package of Crossplane, and an object whose CRD that package would install.
+var besideItsPackage = map[string]string{
+	"root/crd.yaml": `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: providers.pkg.crossplane.io},
+  spec: {group: pkg.crossplane.io, scope: Cluster, names: {kind: Provider, plural: providers}, versions: [{name: v1, served: true,
+    storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`,
+	"root/provider.yaml": `{apiVersion: pkg.crossplane.io/v1, kind: Provider, metadata: {name: kubernetes},
+  spec: {package: "example.com/packages/provider-kubernetes:v1"}}`,
+	"root/config.yaml": `{apiVersion: kubernetes.m.crossplane.io/v1alpha1, kind: ProviderConfig, metadata: {name: local}}`,
+}
+
+// TestArgoCDIsStuckBesideAPackage needs no Crossplane, because Argo CD does not even apply the package.
+func TestArgoCDIsStuckBesideAPackage(t *testing.T) {
+	b := start(t, argoCD)
+	b.commit(besideItsPackage)
+	b.Says(0, "Argo CD alone would be stuck", "lint", "--git", b.dir, "--path", argoCD.entry, "--offline")
+
+	c := b.fillByTool("twin")
+	await(t, "Argo CD to refuse the sync", func() error {
+		var message string
+		for _, app := range c.list(applications) {
+			message = nested.String(app.Object, "status", "operationState", "message")
+		}
+		if !strings.Contains(message, "tasks are not valid") {
+			return fmt.Errorf("its operation says %q", message)
+		}
+		return nil
+	})
+	for _, crd := range c.list(schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}) {
+		if crd.GetName() == "providers.pkg.crossplane.io" {
+			t.Error("Argo CD has applied a part of the Application")
+		}
+	}
 }
