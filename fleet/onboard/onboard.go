@@ -27,6 +27,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source/git"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
@@ -87,7 +88,7 @@ type Importer struct {
 	clusters  *capi.Clusters
 	namespace string
 	options   Options
-	// fetched has each revision once, because a fleet often has one repository.
+	// fetched has each revision of the drafts once, because a fleet often has one repository.
 	fetched map[string]func() (*git.Snapshot, error)
 }
 
@@ -189,7 +190,7 @@ func (i *Importer) fromRepository(ctx context.Context, d *Draft) {
 	if spec.Source.URL == "" {
 		return
 	}
-	snapshot, err := i.fetch(ctx, spec.Source)
+	snapshot, err := i.fetch(ctx, d)
 	if err != nil {
 		return
 	}
@@ -248,7 +249,7 @@ func (i *Importer) render(ctx context.Context, d *Draft) *template.Manifests {
 		d.lacks("Commit the Cluster API manifests of the cluster, and pass their location: --git URL --cluster-path DIR")
 		return nil
 	}
-	snapshot, err := i.fetch(ctx, spec.Source)
+	snapshot, err := i.fetch(ctx, d)
 	if err != nil {
 		d.lacks("The manifests were not checked: %v. Apply the plan and run refloat check", err)
 		return nil
@@ -280,7 +281,17 @@ func exists(snapshot *git.Snapshot, dir string) bool {
 	return err == nil
 }
 
-func (i *Importer) fetch(ctx context.Context, src v1beta1.GitSource) (*git.Snapshot, error) {
+// fetch uses Secrets only for a stored plan. The source of a draft comes from an object of Flux or Argo CD, whose author
+// must not choose where a Secret of this namespace is sent.
+func (i *Importer) fetch(ctx context.Context, d *Draft) (*git.Snapshot, error) {
+	src := d.Plan.Spec.Source
+	if d.Stored {
+		secrets, err := access.ForUser(i.client, "").Source(ctx, recovery.PlanScope(d.Plan), src)
+		if err != nil {
+			return nil, err
+		}
+		return git.Fetch(ctx, engine.SourceOptions(src, secrets))
+	}
 	key := fmt.Sprint(src.URL, src.Ref)
 	if i.fetched[key] == nil {
 		i.fetched[key] = sync.OnceValues(func() (*git.Snapshot, error) {

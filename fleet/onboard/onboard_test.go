@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -43,11 +44,14 @@ func TestAdoptChecksTheStoredPlan(t *testing.T) {
 		plan            string
 		cluster, state  string
 		options         Options
+		password        string // in the Secret of the plan; the repository is public without one
 		adopt           bool
 		stored, adopted bool
 	}{
 		"it is complete":             {cluster: "dev", state: "apps", adopt: true, stored: true, adopted: true},
 		"it has another name":        {plan: "shop", cluster: "dev", state: "apps", adopt: true, stored: true, adopted: true},
+		"its repository is private":  {cluster: "dev", state: "apps", password: "right", adopt: true, stored: true, adopted: true},
+		"its password is wrong":      {cluster: "dev", state: "apps", password: "wrong", adopt: true, stored: true},
 		"it has a wrong path":        {cluster: "dev", state: "typo", adopt: true, stored: true},
 		"it is for another cluster":  {cluster: "prod", state: "apps", adopt: true},
 		"the user asks for a draft":  {cluster: "dev", state: "apps"},
@@ -71,6 +75,17 @@ func TestAdoptChecksTheStoredPlan(t *testing.T) {
 				Cluster: v1beta1.ClusterTemplate{Name: test.cluster, Path: "cluster"},
 				State:   []v1beta1.StatePath{{Path: test.state}},
 			}}
+			if test.password != "" {
+				server := gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": repo})
+				server.RequireBasic("git", "right")
+				secret := &corev1.Secret{Namespace: "fleet", Name: "git", Data: map[string][]byte{
+					"username": []byte("git"), "password": []byte(test.password), "ca.crt": server.CA(),
+				}}
+				if err := management.Store.Create(t.Context(), secret); err != nil {
+					t.Fatal(err)
+				}
+				plan.Spec.Source = v1beta1.GitSource{URL: server.URL("fleet.git"), SecretRef: &v1beta1.LocalSecretReference{Name: "git"}}
+			}
 			if err := management.Store.Create(t.Context(), plan); err != nil {
 				t.Fatal(err)
 			}
