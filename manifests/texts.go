@@ -52,5 +52,8 @@ func (o Object) SecretData() map[string]string {
 	return values
 }
 
+// Encrypted is the placeholder for a value that a rendering cannot read, such as an encrypted one without its key.
+const Encrypted = "encrypted"
+
 // HasSOPSData reports whether an object has the field that SOPS adds when it encrypts a document.
 func HasSOPSData(object map[string]any) bool { return nested.Field(object, "sops", "mac") != nil }

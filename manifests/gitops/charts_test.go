@@ -155,6 +155,25 @@ func TestSecretValuesAreNotQuoted(t *testing.T) {
 	refused(t, repo, o, "s", "HelmRelease flux-system/web", "templates/broken.yaml")
 }
 
+// The drill of refloat try follows a lint that has accepted the chart, so its placeholders must not stop it.
+func TestAChartThatNeedsEncryptedValuesIsSkipped(t *testing.T) {
+	server := charttest.New(t)
+	server.Add(webChart("1.0.0"))
+	for _, key := range []string{"values.yaml", "settings"} {
+		repo := withChart("valuesFrom: [{kind: Secret, name: values, valuesKey: "+key+"}]", "values: {broken: true}")
+		repo["s/secret.yaml"] = "apiVersion: v1\nkind: Secret\nmetadata: {name: values, namespace: flux-system}\n" +
+			"stringData: {" + key + ": '" + sopsText + "'}\nsops: {mac: '" + sopsText + "'}\n"
+		for _, mode := range []Mode{Lint, Sandbox} {
+			o := mirrored(server)
+			o.Mode, o.Assume = mode, true
+			r := expanded(t, repo, o, "s")
+			if skipped := strings.Join(manifests.Lines(r.Skipped), "\n"); !strings.Contains(skipped, "the chart fails without them") {
+				t.Errorf("key %s, mode %d: skipped %q", key, mode, skipped)
+			}
+		}
+	}
+}
+
 func TestCredentialsInTheRepositoryAreNotSentToMirrors(t *testing.T) {
 	server := charttest.New(t)
 	server.Add(webChart("1.0.0"))

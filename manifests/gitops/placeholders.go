@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -64,13 +65,13 @@ func replaced(field string, value any, encoded bool) any {
 }
 
 func placeholder(field, encrypted string, encoded bool) any {
-	text := "placeholder"
+	text := manifests.Encrypted
 	switch {
 	case strings.HasSuffix(encrypted, "type:bool]"):
 		return false
 	case strings.HasSuffix(encrypted, "type:int]"), strings.HasSuffix(encrypted, "type:float]"):
 		return int64(1)
-	case strings.HasSuffix(field, "json"), strings.HasSuffix(field, ".yaml"): // pull Secrets and values of charts are parsed
+	case strings.HasSuffix(field, "json"): // the API server parses pull Secrets
 		text = "{}"
 	}
 	if encoded {

@@ -148,12 +148,12 @@ func valuesOf(in Input) values {
 }
 
 // caveat returns why a node may get another name; empty if the name is final. A rendering without
-// keys leaves encrypted values out, or puts the word "encrypted" in their place.
+// keys leaves encrypted values out, or puts a word in their place.
 func (v values) caveat(u Use) string {
 	if strings.HasPrefix(u.Image, "ENC[") {
 		return "the name is encrypted"
 	}
-	if valid(u.Image) && !strings.Contains(u.Image, "encrypted") {
+	if valid(u.Image) && !strings.Contains(u.Image, manifests.Encrypted) {
 		return ""
 	}
 	if input, ok := v.unreadInput(u.Origin.Unit); ok {

@@ -67,15 +67,12 @@ func (r *reader) lookup(id manifests.ID) (manifests.Object, map[string][]byte, b
 	return o, data, err == nil
 }
 
-// anything replaces an encrypted value.
-const anything = "encrypted"
-
 // placeholders returns the keys of an encrypted object, with a placeholder for each value.
 func placeholders(o manifests.Object) map[string][]byte {
 	data := map[string][]byte{}
 	for _, field := range []string{"data", "stringData"} {
 		for key := range nested.Map(o.Object, field) {
-			data[key] = []byte(anything)
+			data[key] = []byte(manifests.Encrypted)
 		}
 	}
 	return data

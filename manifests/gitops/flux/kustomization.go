@@ -195,7 +195,7 @@ func (r *reader) variables(p *postBuild, unknown map[manifests.ID]bool) (envsubs
 			checkOwnInput(r, r.id(schema.GroupKind{Kind: from.Kind}, "", from.Name), unknown)
 		}
 		for name, value := range data {
-			if r.assume && string(value) == anything { // so that what fails with it is no error
+			if r.assume && string(value) == manifests.Encrypted { // so that what fails with it is no error
 				value = []byte(envsubst.Placeholder(name))
 			}
 			if err := values.Set(name, string(value)); err != nil {

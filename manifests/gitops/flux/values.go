@@ -46,7 +46,7 @@ func (r *reader) values(spec helmReleaseSpec, unknown map[manifests.ID]bool) (ma
 		data, err := r.data(field, from.Kind, from.Name, from.Optional)
 		key := cmp.Or(from.ValuesKey, "values.yaml")
 		if waiting, ok := errors.AsType[*NotYetError](err); ok && unknown[waiting.Needs] {
-			data = map[string][]byte{key: []byte(anything)}
+			data = map[string][]byte{key: []byte(manifests.Encrypted)}
 			if from.TargetPath == "" { // a single value, such as a password, does not decide which objects there are
 				r.goesWithout(waiting.Needs, "the chart was rendered without the values in %s")
 			}
@@ -54,12 +54,13 @@ func (r *reader) values(spec helmReleaseSpec, unknown map[manifests.ID]bool) (ma
 			return nil, err
 		}
 		text, ok := data[key]
-		r.incomplete = r.incomplete || r.closed && string(text) == anything
+		unread := r.closed && string(text) == manifests.Encrypted
+		r.incomplete = r.incomplete || unread
 		if from.Kind == "Secret" {
 			r.redact = append(r.redact, redact.In(text)...)
 		}
 		switch {
-		case !ok && from.Optional, r.closed && from.TargetPath == "" && string(text) == anything:
+		case !ok && from.Optional, unread && from.TargetPath == "":
 			continue
 		case !ok:
 			return nil, r.faultf(field, "names %s %s, which has no key %q", from.Kind, from.Name, key)
