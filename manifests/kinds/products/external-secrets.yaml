@@ -141,6 +141,19 @@ kinds:
         fix: >-
           Set spec.cluster.ca to Keep and give the cluster a fixed endpoint, or configure Vault again
           from a hook with spec.hubs[].announce. A token_reviewer_jwt does not survive in either case.
+      # It is only a note for a plan, because a Job may restore the server. Without volumes, its storage may be outside.
+      - with: [StatefulSet.apps]
+        anywhere: true
+        when: >-
+          [spec.provider.?vault.server.orValue(spec.provider.?openBao.server.orValue(''))].exists(address,
+            related.exists(s, size(s.spec.?volumeClaimTemplates.orValue([])) > 0 &&
+              s.spec.template.spec.containers.exists(c, c.?image.orValue('').matches('(^|/)(vault|openbao)[^/]*$')) &&
+              address.matches('^(https?://)?[^/.:]+([.]' + s.metadata.namespace + '([.]svc[^/]*)?)?(:\\d+)?/?$')))
+        message: reads from a Vault or OpenBao in the same cluster, which starts sealed and without Secrets on a new volume
+        fix: Restore and unseal the server in each new cluster, or run it outside of the cluster.
+        empty: true
+        note: true
+        unlessRestored: true
   - match: ["*.generators.external-secrets.io"]
     except: [Grafana.*, Webhook.*, VaultDynamicSecret.*, ClusterGenerator.*]
     harmless: true
@@ -233,6 +246,30 @@ object:
   apiVersion: external-secrets.io/v1
   kind: SecretStore
   spec: {provider: {vault: {server: "http://vault.vault:8200", auth: {kubernetes: {role: a}}}}}
+want:
+  mistakes: ''
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ClusterSecretStore
+  spec: {provider: {openBao: {server: "http://openbao.secrets.svc:8200"}}}
+beside:
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: openbao, namespace: secrets}
+    spec: {volumeClaimTemplates: [{}], template: {spec: {containers: [{image: "openbao/openbao:2.4.1"}]}}}
+want:
+  mistakes: reads from a Vault or OpenBao in the same cluster, which starts sealed and without Secrets on a new volume
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ClusterSecretStore
+  spec: {provider: {openBao: {server: "https://openbao.secrets.example.com"}}}
+beside:
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: openbao, namespace: secrets}
+    spec: {volumeClaimTemplates: [{}], template: {spec: {containers: [{image: "openbao/openbao:2.4.1"}]}}}
 want:
   mistakes: ''
 ---
