@@ -2,6 +2,7 @@ package drill_test
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -290,6 +291,19 @@ func TestNodeLabels(t *testing.T) {
 		removed := slices.DeleteFunc([]string{"kubernetes.io/os", "karpenter.sh/nodepool", "pool"}, func(key string) bool { return left[key] != "" })
 		if strings.Join(removed, " ") != test.removed || changed(r, drill.NodesRule) != (test.removed != "") {
 			t.Errorf("%s: removed %v; changes %v", name, removed, r.Changes)
+		}
+	}
+}
+
+func TestAVolumeOfOneNodeFitsOtherNodes(t *testing.T) {
+	const in = `{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {local: {path: /data},
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [pi]}]}]}}}}`
+	for _, other := range []bool{false, true} {
+		r := drilled(t, in, drill.Options{OtherNodes: other})
+		affinity, _, _ := unstructured.NestedMap(find(r, "PersistentVolume", "disk").Object, "spec", "nodeAffinity")
+		tied := strings.Contains(fmt.Sprint(affinity), "kubernetes.io/hostname")
+		if affinity == nil || tied == other || changed(r, drill.NodesRule) != other {
+			t.Errorf("other nodes: %v; the affinity is %v, and the changes are %v", other, affinity, r.Changes)
 		}
 	}
 }

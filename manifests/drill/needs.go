@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	made "github.com/refloat-dev/refloat/manifests/kinds/generated"
@@ -17,7 +18,7 @@ import (
 // NodesRule is the rule of the changes that let a pod run on nodes that it does not select.
 const NodesRule = "Nodes"
 
-// withoutNodePools lets pods run on any node if they ask for node labels that the drill does not have.
+// withoutNodePools lets pods run on any node if they or their volumes ask for node labels that the drill does not have.
 func (t *triage) withoutNodePools() {
 	missing, why := t.missingLabels()
 	if missing == nil {
@@ -29,6 +30,14 @@ func (t *triage) withoutNodePools() {
 		}
 		if removed := unselect(t.editPod(w), missing); len(removed) > 0 {
 			t.record(w.at, NodesRule, "does not require the node label "+strings.Join(removed, ", "), why)
+		}
+	}
+	for i, o := range t.objects {
+		if !t.o.OtherNodes || t.gone[i] || o.GetKind() != "PersistentVolume" {
+			continue
+		}
+		if removed := matchAll(nested.Map(t.edit(i), "spec", "nodeAffinity", "required"), missing); len(removed) > 0 {
+			t.record(i, NodesRule, "does not require the node label "+strings.Join(text.Distinct(removed), ", "), why)
 		}
 	}
 }
@@ -84,23 +93,30 @@ func (t *triage) missingLabels() (missing func(key string) bool, why string) {
 
 // unselect removes the requirements of a pod for some node labels, and returns these labels.
 func unselect(pod map[string]any, matches func(key string) bool) []string {
-	removed := map[string]bool{}
+	removed := matchAll(nested.Map(pod, "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"), matches)
 	for key := range nested.Map(pod, "nodeSelector") {
 		if matches(key) {
 			delete(nested.Map(pod, "nodeSelector"), key)
-			removed[key] = true
+			removed = append(removed, key)
 		}
 	}
-	for _, term := range nested.Maps(pod, "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms") {
+	slices.Sort(removed)
+	return slices.Compact(removed)
+}
+
+// matchAll does the same for a NodeSelector. It can return a label more than once.
+func matchAll(selector map[string]any, matches func(key string) bool) (removed []string) {
+	for _, term := range nested.Maps(selector, "nodeSelectorTerms") {
 		for _, e := range nested.Maps(term, "matchExpressions") {
 			if key := nested.String(e, "key"); matches(key) && e["operator"] != "NotIn" && e["operator"] != "DoesNotExist" {
 				// A term without expressions would match no node, so this one matches all.
-				e["key"], e["operator"], removed[key] = keys.LabelDrill, "DoesNotExist", true
+				e["key"], e["operator"] = keys.LabelDrill, "DoesNotExist"
 				delete(e, "values")
+				removed = append(removed, key)
 			}
 		}
 	}
-	return slices.Sorted(maps.Keys(removed))
+	return removed
 }
 
 // withoutRestores gives empty volumes to the claims that VolSync would fill, unless the plan keeps the
