@@ -10,32 +10,61 @@ import (
 )
 
 var (
+	// pagesAndScripts matches documentation, and the code that prepares a cluster outside of Flux and Argo CD.
+	pagesAndScripts = regexp.MustCompile(`(?i)\.(md|sh|tf)$|(^|/)(makefile|justfile|taskfile\.ya?ml)$|(^|/)(ansible|playbooks)/.*\.ya?ml$`)
+	// objectName matches what is unlikely to be a mere word.
+	objectName = regexp.MustCompile(`\x60[a-z0-9]+\x60|\b[a-z0-9]+([.-][a-z0-9]+)+`)
 	// instructions matches the files that tell how to set up a cluster. Other documents often have mere examples.
 	instructions  = regexp.MustCompile(`(?i)^readme\.md$|(^|/)[^/]*(bootstrap|install|setup)[^/]*(\.md|\.sh|/readme\.md|/[^/]*\.sh)$`)
 	createSecret  = regexp.MustCompile(`(?m)^[^#\n]*\bkubectl\b.* create +secret +[a-z-]+ +(?:(?:-n|--namespace)[ =]\S+ +)?["']?([\w.-]+).*`)
 	namespaceFlag = regexp.MustCompile(` (?:-n|--namespace)[ =]+["']?([^\s"'\x60]+)`)
 )
 
-// secretsByHand returns lint.Assumptions.ByHand.
-func secretsByHand(files fs.FS) map[manifests.ID]string {
-	found := map[manifests.ID]string{}
+// secretsByHand returns ByHand and Mentioned of lint.Assumptions.
+func secretsByHand(files fs.FS) (created map[manifests.ID]string, mentioned map[string]string) {
+	created, mentioned = map[manifests.ID]string{}, map[string]string{}
 	_ = fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, _ error) error { // what cannot be read creates nothing
-		if !instructions.MatchString(name) {
+		if !pagesAndScripts.MatchString(name) {
 			return nil
 		}
 		content, _ := fs.ReadFile(files, name)
-		joined := strings.ReplaceAll(string(content), "\\\n", " ")
-		for _, match := range createSecret.FindAllStringSubmatch(joined, -1) {
-			command := match[0]
-			if strings.Contains(command, "--dry-run") && !strings.Contains(command, " apply ") {
-				continue // its output is meant to be encrypted and committed
+		for _, secret := range mentionedIn(string(content)) {
+			mentioned[secret] = cmp.Or(mentioned[secret], name)
+		}
+		if instructions.MatchString(name) {
+			for _, id := range createdIn(string(content)) {
+				created[id] = cmp.Or(created[id], name)
 			}
-			id := manifests.ID{Kind: "Secret", Namespace: namespaceOf(command), Name: match[1]}
-			found[id] = cmp.Or(found[id], name)
 		}
 		return nil
 	})
-	return found
+	return created, mentioned
+}
+
+// mentionedIn returns the names in those paragraphs that speak of Secrets.
+func mentionedIn(content string) (names []string) {
+	for paragraph := range strings.SplitSeq(content, "\n\n") {
+		if !strings.Contains(strings.ToLower(paragraph), "secret") {
+			continue
+		}
+		for _, name := range objectName.FindAllString(paragraph, -1) {
+			names = append(names, strings.Trim(name, "`"))
+		}
+	}
+	return names
+}
+
+// createdIn returns the Secrets that the commands in a text create.
+func createdIn(content string) (secrets []manifests.ID) {
+	joined := strings.ReplaceAll(content, "\\\n", " ")
+	for _, match := range createSecret.FindAllStringSubmatch(joined, -1) {
+		command := match[0]
+		if strings.Contains(command, "--dry-run") && !strings.Contains(command, " apply ") {
+			continue // its output is meant to be encrypted and committed
+		}
+		secrets = append(secrets, manifests.ID{Kind: "Secret", Namespace: namespaceOf(command), Name: match[1]})
+	}
+	return secrets
 }
 
 // namespaceOf returns the namespace of a command of kubectl; "" if it is a variable.

@@ -26,6 +26,8 @@ type Assumptions struct {
 	Readme string `json:"-"`
 	// ByHand has the files that tell how to create Secrets. An ID without a namespace can be in any.
 	ByHand map[manifests.ID]string `json:"-"`
+	// Mentioned has, for what may be the name of a Secret, the first page or script of the repository that has it.
+	Mentioned map[string]string `json:"-"`
 }
 
 // Need is something that a new cluster must have, and that is outside Git by design.
@@ -57,7 +59,7 @@ func assume(c *checker) (needs []Need) {
 		}
 		return need.What != ""
 	})
-	needs = append(needs, namedSecrets(c)...)
+	needs = append(needs, mentionedSecrets(c)...)
 	if needsKey := noteSecretValues(c); needsKey && !slices.Contains(needs, someSOPSKey) {
 		needs = append(needs, someSOPSKey)
 	}
@@ -128,13 +130,14 @@ func neededByHand(c *checker, f Finding) Need {
 	return object(f.Missing, "created as in "+file)
 }
 
-// namedSecrets turns the errors about Secrets that the README names into warnings, and returns them as needs. The text may say
-// anything about them, so a gap remains.
-func namedSecrets(c *checker) (needs []Need) {
+// mentionedSecrets turns the errors about Secrets that a page or a script mentions into warnings, and returns them as needs.
+// The text may say anything about them, so a gap remains.
+func mentionedSecrets(c *checker) (needs []Need) {
 	for i, f := range c.found {
-		if f.Rule == "missing-secret" && f.Severity == Error && inReadme(c, []string{"`" + f.Missing.Name + "`"}) {
-			c.found[i].Severity, c.found[i].Gap = Warning, "only if you create {} by hand"
-			needs = append(needs, object(f.Missing, "which README.md names"))
+		file := c.in.Assume.Mentioned[f.Missing.Name]
+		if f.Rule == "missing-secret" && f.Severity == Error && file != "" {
+			c.found[i].Severity, c.found[i].Gap = Warning, "you have to create {} yourself"
+			needs = append(needs, object(f.Missing, "which "+file+" names"))
 		}
 	}
 	return needs
