@@ -179,7 +179,11 @@ func (c *checker) keys(n *yaml.Node) error {
 			return c.fault(key, "merges (<<) a value that is not a mapping")
 		}
 		if first, twice := seen[key.Value]; twice {
-			fault := c.fault(key, "has the key %q twice, first on line %d: remove one", key.Value, c.doc.line+first-1)
+			fix := "remove one"
+			if key.Value == "apiVersion" && key.Column == 1 {
+				fix = "if another object begins here, put a line with --- before it"
+			}
+			fault := c.fault(key, "has the key %q twice, first on line %d: %s", key.Value, c.doc.line+first-1, fix)
 			if c.twice == nil {
 				return fault
 			}

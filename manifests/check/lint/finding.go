@@ -151,7 +151,8 @@ func (f Finding) cause() string {
 		cause = f.Subject[strings.LastIndex(f.Subject, " ")+1:] // the row of the table
 	case f.Subject != "" && (f.Unchecked() || f.Rule == "invalid-manifest" || strings.HasPrefix(f.Rule, "missing-")):
 		cause = f.Subject
-	case f.Rule == "quota-needs-resources", f.Rule == "invalid-image": // the containers of a pod often have the same fault
+	case f.Rule == "quota-needs-resources", f.Rule == "invalid-image", f.Rule == manifests.OrderDeadlock:
+		// The containers or the volumes of a pod often have the same fault.
 		cause = f.Object.String()
 	case f.Rule == "invalid-manifest" && f.Origin.File != "": // a template or a base that is rendered several times
 		// The Applications of one ApplicationSet have the same origin, so the reason counts too.

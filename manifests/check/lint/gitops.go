@@ -39,12 +39,14 @@ func gitopsReferences(r reader) {
 		return
 	}
 	spec := r.from.Spec
+	// A Provider has no status, so nothing waits for its Secrets. Without them, it only sends no alerts.
+	connects := func(ref *reference) { ref.running, ref.soft = true, r.from.ID.Kind == "Provider" }
 	r.source(nested.Map(spec, "sourceRef"))
 	r.source(nested.Map(spec, "chartRef"))
 	r.source(nested.Map(spec, "chart", "spec", "sourceRef"))
 	for _, source := range []map[string]any{spec, flux.InlineSource(r.from.Raw)} {
 		for _, key := range []string{"secretRef", "certSecretRef", "proxySecretRef"} {
-			r.local(index.Secret, nested.String(source, key, "name"), "it connects with", running)
+			r.local(index.Secret, nested.String(source, key, "name"), "it connects with", connects)
 		}
 		for _, key := range []string{"secretRef", "trustedRootSecretRef"} {
 			r.local(index.Secret, nested.String(source, "verify", key, "name"), "it verifies signatures with", running)

@@ -38,7 +38,8 @@ func Findings(w io.Writer, r *lint.Report) {
 func Brief(w io.Writer, r *lint.Report) (left []lint.Finding, shortened bool) {
 	const few, mostInFull, mostErrors, mostWarnings, mostUnchecked = 3, 2, 15, 6, 4
 	if len(r.Findings) <= few {
-		for _, f := range r.Findings {
+		worstFirst := func(a, b lint.Finding) int { return b.Severity.Compare(a.Severity) }
+		for _, f := range slices.SortedStableFunc(slices.Values(r.Findings), worstFirst) {
 			if f.Excusable && f.Outlook != lint.Unlikely { // it needs no fix until the unread part is known
 				fmt.Fprintf(w, "%s\n  what  %s\n\n", heading(f), printable(sentence(f.Message)))
 			} else {
@@ -67,8 +68,9 @@ func Brief(w io.Writer, r *lint.Report) (left []lint.Finding, shortened bool) {
 	lines := func(all []lint.Finding, most int) {
 		most = min(most, len(all))
 		for _, f := range all[:most] {
-			if f.Unchecked() || f.Rule == manifests.MissingDefinition || f.Rule == "missing-namespace" {
-				f.Object = manifests.ID{} // the message names it
+			namesObject := f.Unchecked() || f.Rule == manifests.MissingDefinition || f.Rule == "missing-namespace"
+			if namesObject && len(f.Also) == 0 {
+				f.Object = manifests.ID{}
 			}
 			fmt.Fprintf(w, "%s: %s\n", heading(f), printable(words.Line(sentence(f.Message), 320)))
 		}
