@@ -121,13 +121,11 @@ func (d *drillRun) render(ctx context.Context) (message string, err error) {
 	d.engine = engine.New(o)
 	request := engine.RequestFor(d.plan.Spec, d.plan.Namespace, d.plan.Name, "", engine.Access{})
 	request.Mirrors, request.ArgoCD, request.Optional = d.options.Sources.Mirrors, d.options.ArgoCD, d.guessed
+	request.BootstrapSecrets = append(request.BootstrapSecrets, d.options.BootstrapSecrets...)
 	for _, s := range d.options.BootstrapSecrets {
 		if s.Kind == "Secret" { // a ConfigMap is only for the rendering
-			secret := secretOf(s)
-			s.Data = secret.Data
-			d.secrets = append(d.secrets, engine.BootstrapSecret{Namespace: s.Namespace, Secret: secret})
+			d.secrets = append(d.secrets, engine.BootstrapSecret{Namespace: s.Namespace, Secret: secretOf(s)})
 		}
-		request.BootstrapSecrets = append(request.BootstrapSecrets, s)
 	}
 	if request.Drill, err = engine.DrillOptions(d.plan.Spec.Drill); err != nil {
 		return "", err
