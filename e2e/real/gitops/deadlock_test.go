@@ -76,6 +76,41 @@ func TestFluxIsStuckAtALateNamespace(t *testing.T) {
 	})
 }
 
+// besideItsTemplate is a chart whose templates have a custom resource and its CRD.
+var besideItsTemplate = map[string]string{
+	"root/widgets.yaml": `{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: widgets, namespace: flux-system},
+  spec: {interval: 24h, chart: {spec: {chart: ./widgets, sourceRef: {kind: GitRepository, name: flux-system}}}}}`,
+	"widgets/Chart.yaml":            `{apiVersion: v2, name: widgets, version: 1.0.0}`,
+	"widgets/templates/widget.yaml": "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: one}\n",
+	"widgets/templates/crd.yaml": `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: widgets.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Widget, plural: widgets}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+`,
+}
+
+func TestFluxIsStuckBesideATemplate(t *testing.T) {
+	b := start(t, flux)
+	b.commit(besideItsTemplate)
+	b.Says(0, "the CRD is a template of the same chart", "lint", "--git", b.dir, "--path", flux.entry, "--offline")
+
+	c := b.fillByTool("twin")
+	await(t, "Helm to miss the kind", func() error {
+		var message string
+		for _, u := range c.list(helmReleases) {
+			message = nested.String(condition(&u, "Released"), "message")
+		}
+		if !strings.Contains(message, "ensure CRDs are installed first") {
+			return fmt.Errorf("the release says %q", message)
+		}
+		return nil
+	})
+}
+
 // besideItsPackage has a package of Crossplane, and an object whose CRD that package would install.
 var besideItsPackage = map[string]string{
 	"root/crd.yaml": `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: providers.pkg.crossplane.io},

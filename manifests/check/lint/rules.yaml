@@ -439,7 +439,7 @@
   basis: The source of that release of Kubernetes no longer has it.
 - id: resource-beside-its-release
   severity: warning
-  title: A Kustomization or Application has both a custom resource and the source of its CRD
+  title: A Kustomization, Application or chart has both a custom resource and the source of its CRD
   why: Flux and Argo CD check all its objects before they apply any. Refloat gets past this, but they alone never do.
   fix: Move the custom resource to one that is applied later. With Argo CD, you can also set SkipDryRunOnMissingResource=true.
 - id: retired-operator-api

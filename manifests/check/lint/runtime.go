@@ -78,6 +78,12 @@ func besideRelease(c *checker) {
 		} else if c.installedLater(it.ID.GroupKind()) {
 			source = c.installer(it.ID.Group)
 		}
+		if source != nil && templatedTogether(c, it, source) {
+			all.add(it, finding{rule: "resource-beside-its-release", subject: it.Origin.Unit, stuck: fluxTool,
+				message: "Flux would be stuck on a new cluster: " + it.Origin.Unit + " has {}, but the CRD is a template of the same chart",
+				why:     "Helm looks up the kinds of all templates before it installs any. Refloat gets past this, but Flux alone never does.",
+				fix:     "Move the custom resource to a later release, or make it a post-install hook."})
+		}
 		applier := c.dryRunBy(it)
 		if source == nil || applier == nil {
 			continue
@@ -89,6 +95,15 @@ func besideRelease(c *checker) {
 		}
 	}
 	all.report(c)
+}
+
+// templatedTogether reports whether an object of a HelmRelease and its CRD are both templates. Helm installs the crds
+// directory earlier and without the annotation of the release, and reads hooks later.
+func templatedTogether(c *checker, it, crd *item) bool {
+	if by := c.definitionOf(it); by == nil || !by.Is(index.HelmRelease) || it.EffectiveRules().Hook != nil {
+		return false
+	}
+	return crd.Is(index.CRD) && crd.Origin.Unit == it.Origin.Unit && crd.Annotations["meta.helm.sh/release-name"] != ""
 }
 
 // dryRunBy returns the tool that applies nothing of a unit while the kind of this object is unknown, whatever its wave; nil if
