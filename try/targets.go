@@ -140,8 +140,7 @@ func (t *Trial) assume() {
 		a.Namespaces = []string{"*"}
 	}
 	readme, _ := fs.ReadFile(t.current.FS, "README.md") // it is optional
-	a.Readme = strings.ToLower(string(readme))
-	a.ByHand, a.Mentioned = secretsByHand(t.current.FS)
+	a.Readme, a.ByHand = strings.ToLower(string(readme)), stepsByHand(t.current.FS)
 	t.Linter.Assume, t.Linter.Ignore, t.Options.DetectOpenShift = &a.Assumptions, t.config.Ignore, true
 	for _, s := range a.Secrets {
 		namespace, name, _ := strings.Cut(s, "/")

@@ -24,10 +24,17 @@ type Assumptions struct {
 	StorageClasses []string `json:"storageClasses,omitempty"`
 	// Readme is that of the repository, in lower case. It often names the distribution.
 	Readme string `json:"-"`
-	// ByHand has the files that tell how to create Secrets. An ID without a namespace can be in any.
-	ByHand map[manifests.ID]string `json:"-"`
-	// Mentioned has, for what may be the name of a Secret, the first page or script of the repository that has it.
-	Mentioned map[string]string `json:"-"`
+	ByHand ByHand `json:"-"`
+}
+
+// ByHand is what the pages and scripts of a repository say about steps outside of Flux and Argo CD. Each value is a file.
+type ByHand struct {
+	// Created has the Secrets that the instructions create. An ID without a namespace can be in any.
+	Created map[manifests.ID]string
+	// Mentioned has what may be the name of a Secret.
+	Mentioned map[string]string
+	// Installed has the words of the commands that install something.
+	Installed map[string]string
 }
 
 // Need is something that a new cluster must have, and that is outside Git by design.
@@ -59,7 +66,7 @@ func assume(c *checker) (needs []Need) {
 		}
 		return need.What != ""
 	})
-	needs = append(needs, mentionedSecrets(c)...)
+	needs = append(needs, leftToUser(c)...)
 	if needsKey := noteSecretValues(c); needsKey && !slices.Contains(needs, someSOPSKey) {
 		needs = append(needs, someSOPSKey)
 	}
@@ -123,24 +130,45 @@ func neededByTool(c *checker, f Finding) Need {
 func neededByHand(c *checker, f Finding) Need {
 	anywhere := f.Missing
 	anywhere.Namespace = ""
-	file := cmp.Or(c.in.Assume.ByHand[f.Missing], c.in.Assume.ByHand[anywhere])
+	file := cmp.Or(c.in.Assume.ByHand.Created[f.Missing], c.in.Assume.ByHand.Created[anywhere])
 	if f.Rule != "missing-secret" || file == "" {
 		return Need{}
 	}
 	return object(f.Missing, "created as in "+file)
 }
 
-// mentionedSecrets turns the errors about Secrets that a page or a script mentions into warnings, and returns them as needs.
-// The text may say anything about them, so a gap remains.
-func mentionedSecrets(c *checker) (needs []Need) {
+// leftToUser turns the errors about what a page or a script seems to provide into warnings, and returns it as needs.
+// The text may say anything about it, so a gap remains.
+func leftToUser(c *checker) (needs []Need) {
+	byHand := c.in.Assume.ByHand
 	for i, f := range c.found {
-		file := c.in.Assume.Mentioned[f.Missing.Name]
-		if f.Rule == "missing-secret" && f.Severity == Error && file != "" {
+		switch product := productOf(f); {
+		case f.Severity != Error:
+		case f.Rule == "missing-secret" && byHand.Mentioned[f.Missing.Name] != "":
 			c.found[i].Severity, c.found[i].Gap = Warning, "you have to create {} yourself"
-			needs = append(needs, object(f.Missing, "which "+file+" names"))
+			needs = append(needs, object(f.Missing, "which "+byHand.Mentioned[f.Missing.Name]+" names"))
+		case byHand.Installed[product] != "":
+			c.found[i].Severity, c.found[i].Gap = Warning, "you have to install "+product+" yourself"
+			needs = append(needs, Need{What: product + ", installed as in " + byHand.Installed[product]})
 		}
 	}
 	return needs
+}
+
+// productOf returns the likely name of what would bring a missing CRD or namespace; "" for other findings.
+func productOf(f Finding) string {
+	switch f.Rule {
+	case "missing-namespace":
+		return strings.TrimSuffix(f.Missing.Name, "-system")
+	case manifests.MissingDefinition:
+		domain := tool(f.Object.Group)
+		if strings.HasSuffix(domain, "k8s.io") { // many projects share it
+			domain = f.Object.Group
+		}
+		product, _, _ := strings.Cut(domain, ".")
+		return product
+	}
+	return ""
 }
 
 // neededSource covers the source of this repository, if the installer of Flux creates it.
