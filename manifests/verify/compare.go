@@ -220,7 +220,7 @@ func (m *comparer) dryRun(ctx context.Context, send verb, w cluster.Write) (*uns
 	var last error
 	for attempt := range rounds {
 		result, err := send(asker, ctx, w)
-		if err == nil || !temporary(err) {
+		if err == nil || !temporary(err) || m.needsPods(err) {
 			return result, err
 		}
 		last = err
@@ -234,8 +234,6 @@ func (m *comparer) dryRun(ctx context.Context, send verb, w cluster.Write) (*uns
 }
 
 // temporary reports whether an error is temporary and independent of the object.
-//
-// Foreign text: the API server has no reason of its own for a webhook that does not answer.
 func temporary(err error) bool {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
@@ -245,19 +243,27 @@ func temporary(err error) bool {
 	case http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusGatewayTimeout, http.StatusBadGateway:
 		return true
 	}
-	// The backend of a webhook may be moving to a new node.
-	message := status.Status().Message
-	return text.ContainsAny(message, "failed calling webhook", "failed to call webhook", "conversion webhook for")
+	return webhookFailed(err) // its backend may be moving to a new node
 }
 
-// unanswered handles a failed dry run. It never counts as a match.
+// needsPods reports whether a request has failed because a simulated cluster runs no webhook.
+func (m *comparer) needsPods(err error) bool { return m.Simulated && webhookFailed(err) }
+
+// webhookFailed reports whether an error of the API server is about a webhook that does not answer.
+//
+// Foreign text: it has no reason of its own for that.
+func webhookFailed(err error) bool {
+	return text.ContainsAny(err.Error(), "failed calling webhook", "failed to call webhook", "conversion webhook for")
+}
+
+// unanswered handles a failed dry run. If the server can never answer it, the rendered fields alone are compared.
 func (m *comparer) unanswered(ctx context.Context, c *comparison, err error) error {
 	var status apierrors.APIStatus
 	if ctx.Err() != nil || !errors.As(err, &status) {
 		return fmt.Errorf("compare %s: %w", c.object.ID(), err)
 	}
 	message := cluster.Explain(err, c.resource.GroupVersionKind().GroupKind(), m.Confidential)
-	if !refusesDryRun(status.Status().Message, int(status.Status().Code)) {
+	if !m.needsPods(err) && !refusesDryRun(status.Status().Message, int(status.Status().Code)) {
 		c.trouble = message
 		return nil
 	}

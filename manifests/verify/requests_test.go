@@ -3,6 +3,7 @@
 package verify_test
 
 import (
+	"io"
 	"net/http"
 	"strings"
 	"sync/atomic"
@@ -111,4 +112,36 @@ func TestBrokenDryRunIsNotAMatch(t *testing.T) {
 	if r.Clean() || r.Matched != 1 || len(r.Changed) != 1 || !strings.Contains(r.Changed[0].Detail, "could not be compared") {
 		t.Errorf("report %+v", r)
 	}
+}
+
+func TestAWebhookThatDoesNotAnswerADryRun(t *testing.T) {
+	web := testenv.Deployment("unanswered", "web", 0)
+	objects := []manifests.Object{testenv.Namespace("unanswered"), web}
+	applied(t, objects)
+	const refusal = `{"kind": "Status", "apiVersion": "v1", "status": "Failure", "code": 500, "reason": "InternalError",
+		"message": "Internal error occurred: failed calling webhook \"check.example.com\": no endpoints available"}`
+	config := rest.CopyConfig(plane.Config)
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
+		return roundTripper(func(r *http.Request) (*http.Response, error) {
+			if r.URL.Query().Get("dryRun") == "" || !strings.Contains(r.URL.Path, "/deployments/") {
+				return next.RoundTrip(r)
+			}
+			header := http.Header{"Content-Type": {"application/json"}}
+			return &http.Response{StatusCode: http.StatusInternalServerError, Header: header, Body: io.NopCloser(strings.NewReader(refusal))}, nil
+		})
+	})
+	check := func(simulated bool) *verify.Report {
+		r, err := verify.Verify(t.Context(), objects, verify.Options{Config: config, Simulated: simulated, Thorough: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return r
+	}
+	r := check(true)
+	only(t, "changed, if it is simulated", r.Changed, "", "")
+	only(t, "weak, if it is simulated", r.Weak, "Deployment.apps unanswered/web", "failed calling webhook")
+	only(t, "changed, if it is real", check(false).Changed, "Deployment.apps unanswered/web", "could not be compared")
+
+	setContainer(t, web, "image", "example.com/other:1")
+	only(t, "changed, with another image", check(true).Changed, "Deployment.apps unanswered/web", "")
 }
