@@ -203,6 +203,9 @@ func TestCustomObjectsWithCredentials(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "s/all.yaml:1: Workflow.argoproj.io a/w has cloud credentials in AWS_SECRET_ACCESS_KEY") || strings.Contains(err.Error(), "geheim") {
 		t.Errorf("not refused, or with another error: %v", err)
 	}
+	if r := drilled(t, workflow, drill.Options{Temporary: true}); strings.Contains(jsonOf(t, r.Objects), "geheim") || !changed(r, "CloudIdentity") {
+		t.Errorf("a temporary sandbox does not omit it: %v", r.Changes)
+	}
 	for pod, want := range map[string]string{
 		`{containers: [{name: c, image: x, envFrom: [{secretRef: {name: s}}]}]}`: "has cloud credentials in AWS_ACCESS_KEY_ID",
 		`{volumes: [{name: v, nfs: {server: nas, path: /}}]}`:                    "mounts real data in volume v (nfs)",

@@ -50,7 +50,11 @@ func byProduct(d *draft, t *triage, i int) {
 	known := kinds.Of(id.GroupKind()).Drill
 	if exempt := known != nil && (known.AllowCredentials || known.Omit && known.When == nil); !exempt {
 		if why := t.armed(i, known == nil); why != "" {
-			d.refuse(i, why+", and no drill rule covers it", disableOrKeep(id, Omit))
+			if d.o.Temporary { // the user has no plan that could have an override
+				d.omit(i, "CloudIdentity", "it "+why)
+			} else {
+				d.refuse(i, why+", and no drill rule covers it", disableOrKeep(id, Omit))
+			}
 			return
 		}
 	}

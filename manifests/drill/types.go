@@ -70,7 +70,7 @@ type Options struct {
 	// Workloads, also those that the plan keeps, then select nodes only by platform.
 	OtherNodes bool
 	// Temporary is true in the sandbox of refloat try or refloat demo, whose plan opens egress only because it has no
-	// network to close. Unknown kinds then need no consent.
+	// network to close. Unknown kinds then need no consent, and a custom resource with cloud credentials is omitted.
 	Temporary bool
 	// Restores are the kinds with which the drill restores data. Their controllers run, without a cloud identity.
 	Restores []schema.GroupKind
