@@ -142,15 +142,21 @@ func neededByHand(c *checker, f Finding) Need {
 func leftToUser(c *checker) (needs []Need) {
 	byHand := c.in.Assume.ByHand
 	for i, f := range c.found {
+		if f.Severity != Error && f.Outlook != Unlikely {
+			continue
+		}
 		switch product := productOf(f); {
-		case f.Severity != Error:
 		case f.Rule == "missing-secret" && byHand.Mentioned[f.Missing.Name] != "":
-			c.found[i].Severity, c.found[i].Gap = Warning, "you have to create {} yourself"
+			f.Gap = "you have to create {} yourself"
 			needs = append(needs, object(f.Missing, "which "+byHand.Mentioned[f.Missing.Name]+" names"))
 		case byHand.Installed[product] != "":
-			c.found[i].Severity, c.found[i].Gap = Warning, "you have to install "+product+" yourself"
+			f.Gap = "you have to install " + product + " yourself"
 			needs = append(needs, Need{What: product + ", installed as in " + byHand.Installed[product]})
+		default:
+			continue
 		}
+		f.Severity, f.Outlook, f.Excusable = Warning, "", false
+		c.found[i] = f
 	}
 	return needs
 }
