@@ -13,9 +13,13 @@ import (
 var (
 	// pagesAndScripts matches documentation, and the code that prepares a cluster outside of Flux and Argo CD.
 	pagesAndScripts = regexp.MustCompile(`(?i)\.(md|sh|tf)$|(^|/)(makefile|justfile|taskfile\.ya?ml)$|(^|/)(ansible|playbooks)/.*\.ya?ml$`)
+	// historyOrForeign matches those that do not describe the present cluster.
+	historyOrForeign = regexp.MustCompile(`(?i)(^|/)(changelog[^/]*$|(charts|node_modules|vendor)/)`)
 	// objectName matches what is unlikely to be a mere word.
-	objectName  = regexp.MustCompile(`\x60[a-z0-9]+\x60|\b[a-z0-9]+([.-][a-z0-9]+)+`)
-	install     = regexp.MustCompile(`(?m)^[^#\n]*\b(?:helm\b.* (?:install|upgrade) (.*)|kubectl\b.* (?:apply|create) .*https?://(\S+))`)
+	objectName = regexp.MustCompile(`\x60[a-z0-9]+\x60|\b[a-z0-9]+([.-][a-z0-9]+)+`)
+	// install matches a command that installs a chart or a published file. Only flags can be between helm and its verb.
+	install = regexp.MustCompile(`(?m)^[^#\n]*\b(?:helm(?: +-\S+(?: +\S+)?)* +(?:install|upgrade) (.*)|` +
+		`kubectl\b.* (?:apply|create) .*https?://(\S+))`)
 	installWord = regexp.MustCompile(`[a-z0-9]+(-[a-z0-9]+)*`)
 	// instructions matches the files that tell how to set up a cluster. Other documents often have mere examples.
 	instructions  = regexp.MustCompile(`(?i)^readme\.md$|(^|/)[^/]*(bootstrap|install|setup)[^/]*(\.md|\.sh|/readme\.md|/[^/]*\.sh)$`)
@@ -23,15 +27,24 @@ var (
 	namespaceFlag = regexp.MustCompile(` (?:-n|--namespace)[ =]+["']?([^\s"'\x60]+)`)
 )
 
+// The most that is read of one page or script, and of all. What only a further one provides stays an error.
+const maxPageBytes, maxPagesBytes = 256 << 10, 4 << 20
+
 // stepsByHand reads the pages and scripts of a repository.
 func stepsByHand(files fs.FS) lint.ByHand {
 	found := lint.ByHand{Created: map[manifests.ID]string{}, Mentioned: map[string]string{}, Installed: map[string]string{}}
+	left := int64(maxPagesBytes)
 	_ = fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, _ error) error { // what cannot be read provides nothing
-		if !pagesAndScripts.MatchString(name) {
+		if !pagesAndScripts.MatchString(name) || historyOrForeign.MatchString(name) {
 			return nil
 		}
+		info, err := fs.Stat(files, name)
+		if err != nil || info.Size() > min(left, maxPageBytes) {
+			return nil
+		}
+		left -= info.Size()
 		content, _ := fs.ReadFile(files, name)
-		joined := strings.ReplaceAll(string(content), "\\\n", " ")
+		joined := strings.ReplaceAll(strings.ReplaceAll(string(content), "\r", ""), "\\\n", " ")
 		keepFirst(found.Mentioned, mentionedIn(joined), name)
 		keepFirst(found.Installed, installedIn(joined), name)
 		if instructions.MatchString(name) {
@@ -48,12 +61,12 @@ func keepFirst[K comparable](files map[K]string, keys []K, file string) {
 	}
 }
 
-// installedIn returns the words after the commands that install a chart or a published file, with and without their hyphens.
+// installedIn returns the words of the commands that install something, such as gateway-api, and their first parts.
 func installedIn(content string) (words []string) {
 	for _, match := range install.FindAllStringSubmatch(content, -1) {
 		for _, word := range installWord.FindAllString(match[1]+match[2], -1) {
-			words = append(words, word)
-			words = append(words, strings.Split(word, "-")...)
+			first, _, _ := strings.Cut(word, "-")
+			words = append(words, word, first)
 		}
 	}
 	return words

@@ -188,6 +188,9 @@ func (t *Trial) Config() repoconfig.Config {
 			config.Clusters = append(config.Clusters, t.configOf(c, config))
 		}
 		for _, need := range c.Needs {
+			if need.Guessed { // in the file, it would be a fact
+				continue
+			}
 			switch id := need.Object; id.Kind {
 			case "Secret":
 				secrets = append(secrets, id)

@@ -45,6 +45,8 @@ type Need struct {
 	Object manifests.ID `json:"object,omitzero"`
 	// Key is true if it decrypts values, which were not checked without it.
 	Key bool `json:"key,omitempty"`
+	// Guessed is true if only a mention suggests that somebody creates the object.
+	Guessed bool `json:"guessed,omitempty"`
 }
 
 // assume removes the findings that are needs, and returns each need once.
@@ -148,7 +150,9 @@ func leftToUser(c *checker) (needs []Need) {
 		switch product := productOf(f); {
 		case f.Rule == "missing-secret" && byHand.Mentioned[f.Missing.Name] != "":
 			f.Gap = "you have to create {} yourself"
-			needs = append(needs, object(f.Missing, "which "+byHand.Mentioned[f.Missing.Name]+" names"))
+			need := object(f.Missing, "which "+byHand.Mentioned[f.Missing.Name]+" names")
+			need.Guessed = true
+			needs = append(needs, need)
 		case byHand.Installed[product] != "":
 			f.Gap = "you have to install " + product + " yourself"
 			needs = append(needs, Need{What: product + ", installed as in " + byHand.Installed[product]})

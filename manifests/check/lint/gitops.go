@@ -39,8 +39,9 @@ func gitopsReferences(r reader) {
 		return
 	}
 	spec := r.from.Spec
-	// A Provider has no status, so nothing waits for its Secrets. Without them, it only sends no alerts.
-	connects := func(ref *reference) { ref.running, ref.soft = true, r.from.ID.Kind == "Provider" }
+	// Since v1beta3, a Provider has no status, so nothing waits for its Secrets. Without them, it only sends no alerts.
+	static := r.from.ID.Kind == "Provider" && r.from.GVK.Version != "v1beta1" && r.from.GVK.Version != "v1beta2"
+	connects := func(ref *reference) { ref.running, ref.soft = true, static }
 	r.source(nested.Map(spec, "sourceRef"))
 	r.source(nested.Map(spec, "chartRef"))
 	r.source(nested.Map(spec, "chart", "spec", "sourceRef"))

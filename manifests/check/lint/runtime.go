@@ -97,13 +97,16 @@ func besideRelease(c *checker) {
 	all.report(c)
 }
 
-// templatedTogether reports whether an object of a HelmRelease and its CRD are both templates. Helm installs the crds
-// directory earlier and without the annotation of the release, and reads hooks later.
+// templatedTogether reports whether Helm needs the kind of an object of a HelmRelease before it installs the template with
+// its CRD. It reads all templates first, and a hook when it is due. It installs the crds directory before all that, and
+// without the annotation of the release.
 func templatedTogether(c *checker, it, crd *item) bool {
-	if by := c.definitionOf(it); by == nil || !by.Is(index.HelmRelease) || it.EffectiveRules().Hook != nil {
+	by := c.definitionOf(it)
+	if by == nil || !by.Is(index.HelmRelease) || !crd.Is(index.CRD) || crd.Origin.Unit != it.Origin.Unit {
 		return false
 	}
-	return crd.Is(index.CRD) && crd.Origin.Unit == it.Origin.Unit && crd.Annotations["meta.helm.sh/release-name"] != ""
+	isTemplate := crd.Annotations["meta.helm.sh/release-name"] != "" || crd.EffectiveRules().Hook != nil
+	return isTemplate && (it.EffectiveRules().Hook == nil || inEarlierWave(it, crd))
 }
 
 // dryRunBy returns the tool that applies nothing of a unit while the kind of this object is unknown, whatever its wave; nil if

@@ -147,8 +147,9 @@ kinds:
         when: >-
           [spec.provider.?vault.server.orValue(spec.provider.?openBao.server.orValue(''))].exists(address,
             related.exists(s, size(s.spec.?volumeClaimTemplates.orValue([])) > 0 &&
-              s.spec.template.spec.containers.exists(c, c.?image.orValue('').matches('(^|/)(vault|openbao)[^/]*$')) &&
-              address.matches('^(https?://)?[^/.:]+([.]' + s.metadata.namespace + '([.]svc[^/]*)?)?(:\\d+)?/?$')))
+              s.spec.template.spec.containers.exists(c, c.?image.orValue('').matches('(^|/)(vault|openbao)(-enterprise|-ubi)?([:@]|$)')) &&
+              address.matches('^(https?://)?([^/.:]+[.])?' + s.metadata.name + '[^/.:]*' +
+                '([.]' + s.metadata.namespace + '([.]svc[^/]*)?)?(:\\d+)?/?$')))
         message: reads from a Vault or OpenBao in the same cluster, which starts sealed and without Secrets on a new volume
         fix: Restore and unseal the server in each new cluster, or run it outside of the cluster.
         empty: true
@@ -270,6 +271,30 @@ beside:
     kind: StatefulSet
     metadata: {name: openbao, namespace: secrets}
     spec: {volumeClaimTemplates: [{}], template: {spec: {containers: [{image: "openbao/openbao:2.4.1"}]}}}
+want:
+  mistakes: ''
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ClusterSecretStore
+  spec: {provider: {vault: {server: "https://vault-0.vault-internal.secrets.svc:8200"}}}
+beside:
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: vault, namespace: secrets}
+    spec: {volumeClaimTemplates: [{}], template: {spec: {containers: [{image: "hashicorp/vault:1.20.4"}]}}}
+want:
+  mistakes: reads from a Vault or OpenBao in the same cluster, which starts sealed and without Secrets on a new volume
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ClusterSecretStore
+  spec: {provider: {vault: {server: "http://nas:8200"}}}
+beside:
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: vault, namespace: secrets}
+    spec: {volumeClaimTemplates: [{}], template: {spec: {containers: [{image: "hashicorp/vault:1.20.4"}]}}}
 want:
   mistakes: ''
 ---
