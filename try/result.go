@@ -91,7 +91,7 @@ type Drill struct {
 	Containers bool `json:"containers,omitempty"`
 	// Reclassed counts the claims that got the default StorageClass in place of one from outside of the repository.
 	Reclassed int `json:"claimsWithDefaultClass,omitempty"`
-	// OnAnyNode counts the workloads whose node labels were ignored, because the repository does not define the nodes.
+	// OnAnyNode counts the demands for node labels or devices that were ignored, because the repository does not define the nodes.
 	OnAnyNode int `json:"workloadsOnAnyNode,omitempty"`
 	// Keyless is true if encrypted values were not decrypted.
 	Keyless bool `json:"placeholders,omitempty"`
@@ -356,7 +356,7 @@ func (d *Drill) Limits() string {
 		limits = append(limits, text.Count(d.Reclassed, "claim")+" used the default StorageClass of the sandbox")
 	}
 	if d.OnAnyNode > 0 {
-		limits = append(limits, "the node labels of "+text.Count(d.OnAnyNode, "workload")+" were ignored")
+		limits = append(limits, "the drill ignored "+text.Count(d.OnAnyNode, "demand")+" for node labels or devices")
 	}
 	if d.Keyless {
 		limits = append(limits, "encrypted values were placeholders")

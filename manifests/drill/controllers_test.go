@@ -310,3 +310,26 @@ func TestAVolumeOfOneNodeFitsOtherNodes(t *testing.T) {
 		}
 	}
 }
+
+func TestAPodNeedsNoDeviceOfOtherNodes(t *testing.T) {
+	in := deployment("d", `{containers: [{name: c, image: x/y,
+  resources: {limits: {memory: 1Gi, example.com/gpu: 1}, requests: {example.com/gpu: 1}}}]}`)
+	for _, other := range []bool{false, true} {
+		r := drilled(t, in, drill.Options{OtherNodes: other})
+		got := jsonOf(t, find(r, "Deployment", "d").Object)
+		if strings.Contains(got, "example.com/gpu") == other || !strings.Contains(got, "1Gi") || changed(r, drill.NodesRule) != other {
+			t.Errorf("other nodes: %v; the changes are %v, and the result is %s", other, r.Changes, got)
+		}
+	}
+}
+
+// Only the name of the class connects this claim to its volume, which the drill omits.
+func TestAClassOfAnOmittedVolumeIsReplaced(t *testing.T) {
+	const in = `{apiVersion: v1, kind: PersistentVolume, metadata: {name: share}, spec: {storageClassName: nas, nfs: {server: nas, path: /}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, namespace: a}, spec: {storageClassName: nas}}`
+	r := drilled(t, in, drill.Options{OtherNodes: true})
+	if got := jsonOf(t, find(r, "PersistentVolumeClaim", "data").Object); strings.Contains(got, "nas") {
+		t.Errorf("the claim would stay pending: %s", got)
+	}
+}

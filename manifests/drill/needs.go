@@ -9,10 +9,12 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/sortedmap"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	made "github.com/refloat-dev/refloat/manifests/kinds/generated"
+	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
 // NodesRule is the rule of the changes that let a pod run on nodes that it does not select.
@@ -42,6 +44,26 @@ func (t *triage) withoutNodePools() {
 	}
 }
 
+// withoutDevices lets pods run on other nodes, which have no extended resources such as GPUs. The name of such a resource
+// has a domain.
+func (t *triage) withoutDevices() {
+	for _, w := range t.pods {
+		if !t.o.OtherNodes || w.treatment == stopped {
+			continue
+		}
+		for _, c := range workloads.Containers(t.editPod(w)) {
+			limits, requests := nested.Map(c, "resources", "limits"), nested.Map(c, "resources", "requests")
+			for name := range sortedmap.All(limits) { // a request for one needs a limit
+				if strings.Contains(name, "/") {
+					delete(limits, name)
+					delete(requests, name)
+					t.record(w.at, NodesRule, "does not require "+name, "the sandbox has other nodes than the cluster")
+				}
+			}
+		}
+	}
+}
+
 // StorageClassRule is the rule of the changes that give a claim the default class.
 const StorageClassRule = "StorageClass"
 
@@ -51,10 +73,10 @@ func withoutStorageClasses(d *draft) {
 		return
 	}
 	defined := map[string]bool{"": true}
-	for _, o := range d.objects {
+	for i, o := range d.objects {
 		if o.GetKind() == "StorageClass" {
 			defined[o.GetName()] = true
-		} else if o.GetKind() == "PersistentVolume" {
+		} else if o.GetKind() == "PersistentVolume" && !d.gone[i] {
 			defined[nested.String(o.Object, "spec", "storageClassName")] = true
 		}
 	}

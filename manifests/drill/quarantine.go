@@ -31,6 +31,7 @@ func Apply(objects []manifests.Object, units []manifests.Unit, o Options) (*Resu
 	(&backends{d, t.deadServices(), outsideServices(d)}).disconnect()
 	t.unanswered()
 	t.withoutNodePools()
+	t.withoutDevices()
 	withoutStorageClasses(d)
 	withoutRestores(d)
 	withoutFlux(d, units)

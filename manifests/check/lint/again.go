@@ -35,7 +35,7 @@ func mistakes(c *checker) {
 		case m.UnlessRestored && c.in.Restored, m.Rule == kinds.TrustsOldCluster && c.in.KeepsKeys:
 			continue
 		case m.Empty && c.in.Assume != nil:
-			f.severity, f.gap = Warning, m.ID.String()+" comes back without its data"
+			f.severity, f.gap = Warning, withoutData
 		case m.Note, m.Rule == kinds.TrustsOldCluster && c.in.Announces: // the hub may not update this service
 			f.severity = Note
 		case m.Rule == kinds.TrustsOldCluster:

@@ -140,7 +140,7 @@ func missingNamespaces(c *checker) {
 	for _, it := range c.Items {
 		ns := it.ID.Namespace
 		exists := ns == "" || builtin.Namespace(ns) || made[ns] || c.givenNamespace(ns)
-		if exists || mayBeHome(c, it) {
+		if exists || mayBeHome(c, it) || hasNoNamespaces(c, it) {
 			continue
 		}
 		f := finding{rule: "missing-namespace", subject: ns, missing: manifests.ID{Kind: "Namespace", Name: ns},
@@ -152,6 +152,12 @@ func missingNamespaces(c *checker) {
 		all.add(it, f)
 	}
 	all.report(c)
+}
+
+// hasNoNamespaces reports whether the kind of an object is known to be cluster-scoped. The API server then drops its namespace.
+func hasNoNamespaces(c *checker, it *item) bool {
+	f, _ := kindProblem(c, it)
+	return f.rule == "namespace-forbidden"
 }
 
 // madeNamespaces returns the namespaces that are rendered, that come with a bootstrap Secret,

@@ -93,12 +93,18 @@ var uncheckedFixes = map[manifests.Obstacle]string{
 // mayNotStart is the gap for what pods need, if little suggests that a new cluster has it.
 const mayNotStart = "pods may not start without {}"
 
+// withoutData is the gap for objects that start empty. Here, {} stands for those objects.
+const withoutData = "a new cluster lacks the data of {}"
+
 // Gaps returns those of the findings, each once.
 func (r *Report) Gaps() (gaps []string) {
 	open := slices.DeleteFunc(slices.Clone(r.Findings), func(f Finding) bool { return f.Gap == "" || f.Excusable || f.Severity == Error })
 	for _, same := range text.Group(open, func(f Finding) string { return f.Gap }) {
 		var subjects []string
 		for _, f := range same {
+			if f.Gap == withoutData {
+				f.Subject = f.Object.String()
+			}
 			subjects = append(subjects, f.Subject)
 		}
 		gaps = append(gaps, strings.Replace(same[0].Gap, "{}", some(text.Distinct(subjects)), 1))
