@@ -83,6 +83,7 @@ var (
 	// dependencies are never read. The directories of notDeployed and retired count only if they have a cluster.
 	dependencies = regexp.MustCompile(`^(cue\.mod|node_modules|vendor)$`)
 	notDeployed  = regexp.MustCompile(`(?i)^_?(docs?|e2e|examples?|fixtures|hack|samples|starters|testdata|tests)$`)
+	chartDirs    = regexp.MustCompile(`^(charts|ci|crds|files|templates)$`)
 	retired      = regexp.MustCompile(`(?i)^_?(archived?|deprecated|disabled|old)$`)
 	// foreignGroups are those of tools, and of a management cluster.
 	foreignGroups = regexp.MustCompile(`^((scaffolder\.)?backstage\.io|kops\.k8s\.io|refloat\.dev|tanka\.dev|kpt\.dev|` +
@@ -108,7 +109,9 @@ func (s *scanner) scan(dir string, inner bool) {
 		inner = s.kustomization(path.Join(dir, render.KustomizationNames[i]), inner) || inner
 	} else if isChart {
 		s.chart(dir, inner)
-		entries = slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return e.IsDir() })
+		// A chart at the top has the whole repository below it.
+		own := func(e fs.DirEntry) bool { return e.IsDir() && (dir != "." || chartDirs.MatchString(e.Name())) }
+		entries = slices.DeleteFunc(entries, own)
 	}
 	for _, e := range entries {
 		s.entry(path.Join(dir, e.Name()), e, inner, isChart)

@@ -76,6 +76,38 @@ func TestFluxIsStuckAtALateNamespace(t *testing.T) {
 	})
 }
 
+// lateVariables is a Kustomization that takes its variables from one that depends on it.
+var lateVariables = map[string]string{
+	"root/shop.yaml": `{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization,
+  metadata: {name: shop, namespace: flux-system},
+  spec: {interval: 24h, path: ./shop, prune: true, sourceRef: {kind: GitRepository, name: flux-system},
+    postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}}}`,
+	"root/settings.yaml": `{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization,
+  metadata: {name: settings, namespace: flux-system},
+  spec: {interval: 24h, dependsOn: [{name: shop}], path: ./settings, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}}`,
+	"settings/settings.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: flux-system}, data: {COLOR: blue}}`,
+	"shop/shop.yaml":         `{apiVersion: v1, kind: ConfigMap, metadata: {name: shop, namespace: default}}`,
+}
+
+func TestFluxIsStuckAtLateVariables(t *testing.T) {
+	b := start(t, flux)
+	b.commit(lateVariables)
+	b.Says(0, "takes values from ConfigMap flux-system/settings", "lint", "--git", b.dir, "--path", flux.entry, "--offline")
+
+	c := b.fillByTool("twin")
+	await(t, "Flux to miss the variables", func() error {
+		ready := map[string]map[string]any{}
+		for _, u := range c.list(kustomizations) {
+			ready[u.GetName()] = condition(&u, "Ready")
+		}
+		missed := strings.Contains(nested.String(ready["shop"], "message"), `"settings" not found`)
+		if !missed || ready["settings"]["reason"] != "DependencyNotReady" {
+			return fmt.Errorf("the Kustomizations have the conditions %v", ready)
+		}
+		return nil
+	})
+}
+
 // besideItsTemplate is a chart whose templates have a custom resource and its CRD.
 var besideItsTemplate = map[string]string{
 	"root/widgets.yaml": `{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: widgets, namespace: flux-system},

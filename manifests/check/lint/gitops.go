@@ -58,7 +58,7 @@ func gitopsReferences(r reader) {
 	for _, v := range append(nested.Maps(spec, "valuesFrom"), nested.Maps(spec, "postBuild", "substituteFrom")...) {
 		gk := schema.GroupKind{Kind: nested.String(v, "kind")}
 		if gk == index.Secret || gk == index.ConfigMap {
-			r.local(gk, nested.String(v, "name"), "it takes values from", optionally(nested.Bool(v, "optional")))
+			r.local(gk, nested.String(v, "name"), "it takes values from", input, optionally(nested.Bool(v, "optional")))
 		}
 	}
 	if r.from.Is(index.FluxKustomization) || r.from.Is(index.HelmRelease) {

@@ -91,7 +91,7 @@ var checks = []func(*checker){
 	webhooks, apiServices, conversions,
 	registries, imageNames, preloadedImages,
 	retiredSources, operatorAPIs,
-	waves, cycles, besideRelease, lateNamespaces, startChecks, projectLimits,
+	waves, cycles, besideRelease, lateNamespaces, lateInputs, startChecks, projectLimits,
 	invalidObjects, probePorts, listKeys, sizes,
 	quotas, limitRanges, podSecurity, networkPolicies,
 	sealedSecrets, expiring, decryption, missingControllers, generatedFields,

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -48,9 +49,11 @@ func forbidden(c *checker, project, it *item) string {
 		return permits(nested.String(entry, "group"), it.ID.Group) && permits(nested.String(entry, "kind"), it.ID.Kind)
 	}
 	reaches := func(entry map[string]any) bool { return permits(nested.String(entry, "namespace"), it.ID.Namespace) }
+	// A namespace from CreateNamespace has the origin of its Application, and may be in the unit of an ancestor.
+	creates := func(u manifests.Unit) bool { return u.Origin.File == it.Origin.File && u.Origin.Line == it.Origin.Line }
 	switch {
 	case c.unknownKind(it.ID.GroupKind()): // so is its scope
-	case it.Is(index.Namespace) && createdByUnit(c, it):
+	case it.Is(index.Namespace) && slices.ContainsFunc(c.in.Units, creates):
 	case it.ID.Namespace == "" && !slices.ContainsFunc(nested.Maps(project.Spec, "clusterResourceWhitelist"), listed):
 		return "the kind " + it.ID.GroupKind().String()
 	case it.ID.Namespace != "" && !slices.ContainsFunc(nested.Maps(project.Spec, "destinations"), reaches):

@@ -30,6 +30,8 @@ type reference struct {
 	soft bool
 	// running is true if only the controller of the object uses the reference.
 	running bool
+	// input is true if Flux cannot render the object's unit without it.
+	input bool
 	// guessed is true if the controller of the object may create what it refers to.
 	guessed bool
 	// declared is true if the file of a product describes the reference. It can be to any kind.
@@ -59,6 +61,8 @@ func (r reader) local(gk schema.GroupKind, name, how string, options ...func(*re
 func soft(r *reference) { r.soft = true }
 
 func running(r *reference) { r.running = true }
+
+func input(r *reference) { r.input = true }
 
 func optionally(v bool) func(*reference) { return func(r *reference) { r.optional = v } }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
@@ -216,4 +217,24 @@ func lateNamespaces(c *checker) {
 		}
 	}
 	all.report(c)
+}
+
+// lateInputs reports definitions of Flux that take values from an object of a unit that waits for them.
+func lateInputs(c *checker) {
+	before := map[string]map[string]bool{}
+	for _, r := range c.refs {
+		values := c.target(r.to)
+		if !r.input || r.optional || values == nil || c.bootstrapSecrets[r.to] {
+			continue
+		}
+		own, maker := flux.UnitName(r.from.ID), values.Origin.Unit
+		if before[maker] == nil {
+			before[maker] = unitsUpTo(c, maker)
+		}
+		if maker != own && before[maker][own] { // the rendering reports values from the unit itself
+			c.report(r.from, finding{rule: manifests.OrderDeadlock, severity: Warning, subject: r.to.String(), stuck: fluxTool,
+				message: fmt.Sprintf("Flux would be stuck on a new cluster: {} takes values from %s of %s, which waits for it", r.to, maker),
+				fix:     "Move it to a Kustomization that is applied earlier. If you apply it by hand, pass it with --bootstrap-file."})
+		}
+	}
 }

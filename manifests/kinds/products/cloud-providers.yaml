@@ -54,6 +54,7 @@ platforms:
     namespaces: [aks-istio-ingress, aks-istio-system, app-routing-system]
     storageClasses: [default, managed, managed-csi, managed-csi-premium, managed-premium, azurefile, azurefile-csi, azurefile-csi-premium,
       azurefile-premium]
+    words: [" aks", "(aks", azure kubernetes]
   - name: some clouds and distributions
     storageClasses: [standard, do-block-storage, linode-block-storage, hcloud-volumes, civo-volume, vultr-block-storage, scw-bssd,
       cinder-csi, oci-bv, hostpath, microk8s-hostpath, do-block-storage-retain, linode-block-storage-retain, vultr-block-storage-hdd,
