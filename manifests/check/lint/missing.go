@@ -98,11 +98,11 @@ func (s *state) present(id manifests.ID) bool {
 }
 
 func (s *state) satisfied(e expectation, id manifests.ID) bool {
-	return s.present(id) || e.given != nil && e.given(id) || s.bindsWithoutClass(id) || s.lacksOnlyNamespace(id)
+	return s.present(id) || e.given != nil && e.given(id) || s.bindsWithoutClass(id) || lacksOnlyNamespace(s, id)
 }
 
 // lacksOnlyNamespace reports whether a custom resource is rendered without its namespace. That has its own finding.
-func (s *state) lacksOnlyNamespace(id manifests.ID) bool {
+func lacksOnlyNamespace(s *state, id manifests.ID) bool {
 	d, defined := s.Definition(id.GroupKind())
 	return defined && d.Namespaced && s.Find(id.GroupKind(), "", id.Name) != nil
 }
