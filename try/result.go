@@ -92,7 +92,7 @@ type Drill struct {
 	// Reclassed counts the claims that got the default StorageClass in place of one from outside of the repository.
 	Reclassed int `json:"claimsWithDefaultClass,omitempty"`
 	// OnAnyNode counts the demands for node labels or devices that were ignored, because the repository does not define the nodes.
-	OnAnyNode int `json:"workloadsOnAnyNode,omitempty"`
+	OnAnyNode int `json:"ignoredNodeDemands,omitempty"`
 	// Keyless is true if encrypted values were not decrypted.
 	Keyless bool `json:"placeholders,omitempty"`
 }

@@ -83,8 +83,9 @@ var (
 	// dependencies are never read. The directories of notDeployed and retired count only if they have a cluster.
 	dependencies = regexp.MustCompile(`^(cue\.mod|node_modules|vendor)$`)
 	notDeployed  = regexp.MustCompile(`(?i)^_?(docs?|e2e|examples?|fixtures|hack|samples|starters|testdata|tests)$`)
-	chartDirs    = regexp.MustCompile(`^(charts|ci|crds|files|templates)$`)
 	retired      = regexp.MustCompile(`(?i)^_?(archived?|deprecated|disabled|old)$`)
+	// chartDirs belong to the chart that they are in.
+	chartDirs = regexp.MustCompile(`^(charts|ci|crds|files|templates)$`)
 	// foreignGroups are those of tools, and of a management cluster.
 	foreignGroups = regexp.MustCompile(`^((scaffolder\.)?backstage\.io|kops\.k8s\.io|refloat\.dev|tanka\.dev|kpt\.dev|` +
 		`kustomize\.config\.k8s\.io|` + clusterGroups + `)/`)
