@@ -126,7 +126,7 @@ func unselect(pod map[string]any, matches func(key string) bool) []string {
 	return slices.Compact(removed)
 }
 
-// matchAll does the same for a NodeSelector. It can return a label more than once.
+// matchAll removes the requirements of a NodeSelector for some node labels. It returns the label of each, so one can repeat.
 func matchAll(selector map[string]any, matches func(key string) bool) (removed []string) {
 	for _, term := range nested.Maps(selector, "nodeSelectorTerms") {
 		for _, e := range nested.Maps(term, "matchExpressions") {

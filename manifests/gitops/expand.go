@@ -236,7 +236,7 @@ func Expand(ctx context.Context, snap *git.Snapshot, paths []string, o Options) 
 	if o.Mode.skips() { // what a run renders must not depend on the remotes of a directory
 		o.Repository.URLs = slices.Concat(o.Repository.URLs, snap.Aliases)
 	}
-	if o.Assume { // a Secret of which only the name is known has unknown values, like one that is missing
+	if o.Assume { // a Secret without data is only a name, so its values are as unknown as those of a missing one
 		o.BootstrapSecrets = slices.DeleteFunc(slices.Clone(o.BootstrapSecrets), func(s BootstrapSecret) bool { return len(s.Data) == 0 })
 	}
 	if o.Mode == Sandbox && len(SOPSKeys(o.BootstrapSecrets).Names()) > 0 {

@@ -213,7 +213,6 @@ func unplaced(r *manifests.Rules) *manifests.Rules {
 func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
 	var skipped manifests.Problems
 	var faults []error
-	valuesUnknown := d.stripped.Load() || d.options.Mode == Sandbox
 	for _, id := range d.attempt.ids() {
 		a := d.attempt[id]
 		var reason, cause error
@@ -223,7 +222,7 @@ func (d *driver) outcome(cluster clusterKinds) (manifests.Problems, error) {
 			reason = fmt.Errorf("%w; a chart that was not rendered may have that kind", a.fault)
 		case d.options.Assume && id.GroupKind() == index.HelmRelease && lookedUp(a.fault): // with Argo CD, lookup finds nothing
 			reason = fmt.Errorf("%w; the chart looks for objects in the cluster, which may exist when it is installed", a.fault)
-		case d.options.Assume && valuesUnknown && refusesValues(a.fault):
+		case d.options.Assume && d.stripped.Load() && refusesValues(a.fault):
 			reason = fmt.Errorf("%w; the cause may be an encrypted value, which is unknown here", a.fault)
 		case a.fault != nil:
 			reason, leftToTool = d.located(a), false

@@ -62,14 +62,20 @@ func TestFluxIsStuckAtALateNamespace(t *testing.T) {
 	b.commit(lateNamespace)
 	b.Says(0, "Flux alone would be stuck", "lint", "--git", b.dir, "--path", flux.entry, "--offline")
 
+	awaitDeadlock(t, b, "settings", `namespaces "shop" not found`, "shop")
+}
+
+// awaitDeadlock lets Flux fill a cluster. It waits until one Kustomization fails with a message, and another waits for it.
+func awaitDeadlock(t *testing.T, b *bed, failing, message, waiting string) {
+	t.Helper()
 	c := b.fillByTool("twin")
-	await(t, "Flux to miss the namespace", func() error {
+	await(t, "Flux to fail at "+failing, func() error {
 		ready := map[string]map[string]any{}
 		for _, u := range c.list(kustomizations) {
 			ready[u.GetName()] = condition(&u, "Ready")
 		}
-		missed := strings.Contains(nested.String(ready["settings"], "message"), `namespaces "shop" not found`)
-		if !missed || ready["shop"]["reason"] != "DependencyNotReady" {
+		failed := strings.Contains(nested.String(ready[failing], "message"), message)
+		if !failed || ready[waiting]["reason"] != "DependencyNotReady" {
 			return fmt.Errorf("the Kustomizations have the conditions %v", ready)
 		}
 		return nil
@@ -94,18 +100,7 @@ func TestFluxIsStuckAtLateVariables(t *testing.T) {
 	b.commit(lateVariables)
 	b.Says(0, "takes values from ConfigMap flux-system/settings", "lint", "--git", b.dir, "--path", flux.entry, "--offline")
 
-	c := b.fillByTool("twin")
-	await(t, "Flux to miss the variables", func() error {
-		ready := map[string]map[string]any{}
-		for _, u := range c.list(kustomizations) {
-			ready[u.GetName()] = condition(&u, "Ready")
-		}
-		missed := strings.Contains(nested.String(ready["shop"], "message"), `"settings" not found`)
-		if !missed || ready["settings"]["reason"] != "DependencyNotReady" {
-			return fmt.Errorf("the Kustomizations have the conditions %v", ready)
-		}
-		return nil
-	})
+	awaitDeadlock(t, b, "shop", `"settings" not found`, "settings")
 }
 
 // besideItsTemplate is a chart whose templates have a custom resource and its CRD.

@@ -45,7 +45,7 @@ type Need struct {
 	Object manifests.ID `json:"object,omitzero"`
 	// Key is true if it decrypts values, which were not checked without it.
 	Key bool `json:"key,omitempty"`
-	// Guessed is true if only a mention suggests that somebody creates the object.
+	// Guessed is true if a page or a script only names the object. Refloat has not found a command that creates it.
 	Guessed bool `json:"guessed,omitempty"`
 }
 

@@ -105,7 +105,7 @@ func Run(in Input) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &checker{state: newState(in), private: in.Private, in: in, release: release}
+	c := &checker{state: newState(in), private: in.Private, in: in, release: release, upTo: map[string]map[string]bool{}}
 	c.imageUses = images.List(in.forImages())
 	c.patches = findPatches(c)
 	for _, check := range checks {
@@ -136,6 +136,8 @@ type checker struct {
 	// unsealed has the values of the SealedSecrets that could be opened.
 	unsealed  map[*item]map[string][]byte
 	imageUses []images.Use
+	// upTo is the cache of unitsUpTo.
+	upTo map[string]map[string]bool
 }
 
 // minor is the minor version of Kubernetes, for example 36 for 1.36.

@@ -61,7 +61,7 @@ func waves(c *checker) {
 			c.report(it, finding{rule: "sync-wave-contradiction", severity: Warning, subject: manifests.SyncWave,
 				message: fmt.Sprintf("sync-wave %q of %s is not a whole number and counts as 0", it.Annotations[manifests.SyncWave], it.ID)})
 		}
-		if ns := c.Find(index.Namespace, "", it.ID.Namespace); ns != nil && !createdByUnit(c, ns) {
+		if ns := c.Find(index.Namespace, "", it.ID.Namespace); ns != nil && !createdByUnit(c.units[ns.Origin.Unit], ns) {
 			contradiction(c, it, ns, Warning, "it is in")
 		}
 		if d, ok := c.Definition(it.ID.GroupKind()); ok {
@@ -83,8 +83,8 @@ func waves(c *checker) {
 // createdByUnit reports whether the definition of a unit creates the namespace, for example
 // with CreateNamespace=true. Such a namespace is created before all its objects, regardless of
 // their waves.
-func createdByUnit(c *checker, ns *item) bool {
-	at := c.units[ns.Origin.Unit].Origin
+func createdByUnit(u manifests.Unit, ns *item) bool {
+	at := u.Origin
 	return at.File != "" && at.File == ns.Origin.File && at.Line == ns.Origin.Line
 }
 

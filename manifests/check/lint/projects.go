@@ -49,8 +49,8 @@ func forbidden(c *checker, project, it *item) string {
 		return permits(nested.String(entry, "group"), it.ID.Group) && permits(nested.String(entry, "kind"), it.ID.Kind)
 	}
 	reaches := func(entry map[string]any) bool { return permits(nested.String(entry, "namespace"), it.ID.Namespace) }
-	// A namespace from CreateNamespace has the origin of its Application, and may be in the unit of an ancestor.
-	creates := func(u manifests.Unit) bool { return u.Origin.File == it.Origin.File && u.Origin.Line == it.Origin.Line }
+	// Any unit counts, because the namespace of a child Application can be in the unit of its parent.
+	creates := func(u manifests.Unit) bool { return createdByUnit(u, it) }
 	switch {
 	case c.unknownKind(it.ID.GroupKind()): // so is its scope
 	case it.Is(index.Namespace) && slices.ContainsFunc(c.in.Units, creates):

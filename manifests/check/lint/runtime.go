@@ -99,8 +99,8 @@ func besideRelease(c *checker) {
 }
 
 // templatedTogether reports whether Helm needs the kind of an object of a HelmRelease before it installs the template with
-// its CRD. It reads all templates first, and a hook when it is due. It installs the crds directory before all that, and
-// without the annotation of the release.
+// its CRD. Helm first installs the crds directory, whose objects get no annotation of the release. Then it looks up the kinds
+// of all templates. It looks up the kind of a hook only when it runs that hook.
 func templatedTogether(c *checker, it, crd *item) bool {
 	by := c.definitionOf(it)
 	if by == nil || !by.Is(index.HelmRelease) || !crd.Is(index.CRD) || crd.Origin.Unit != it.Origin.Unit {
@@ -178,7 +178,10 @@ func precedes(c *checker, crd, it *item) bool {
 
 // unitsUpTo returns a unit and those that Flux or Argo CD applies before it.
 func unitsUpTo(c *checker, unit string) map[string]bool {
-	return manifests.Reachable([]string{unit}, func(name string) (earlier []string) {
+	if known := c.upTo[unit]; known != nil {
+		return known
+	}
+	c.upTo[unit] = manifests.Reachable([]string{unit}, func(name string) (earlier []string) {
 		for _, d := range c.units[name].After {
 			earlier = append(earlier, d.Unit)
 		}
@@ -187,18 +190,15 @@ func unitsUpTo(c *checker, unit string) map[string]bool {
 		}
 		return earlier
 	})
+	return c.upTo[unit]
 }
 
 // lateNamespaces reports Kustomizations of Flux with objects in a namespace that only later units create.
 func lateNamespaces(c *checker) {
-	makers, before := map[string][]string{}, map[string]map[string]bool{}
+	makers := map[string][]string{}
 	for _, o := range c.in.Objects { // the index has only one of several copies
 		if o.Unstructured != nil && o.GroupKind() == index.Namespace && !builtin.Namespace(o.GetName()) {
-			unit := o.Origin.Unit
-			makers[o.GetName()] = append(makers[o.GetName()], unit)
-			if before[unit] == nil {
-				before[unit] = unitsUpTo(c, unit)
-			}
+			makers[o.GetName()] = append(makers[o.GetName()], o.Origin.Unit)
 		}
 	}
 	for secret := range c.bootstrapSecrets {
@@ -207,7 +207,7 @@ func lateNamespaces(c *checker) {
 	all := groups{}
 	for _, it := range c.Items {
 		ns, own := it.ID.Namespace, it.Origin.Unit
-		inTime := func(unit string) bool { return unit == own || !before[unit][own] }
+		inTime := func(unit string) bool { return unit == own || !unitsUpTo(c, unit)[own] }
 		ofFlux := c.units[own].Definition.GroupKind() == index.FluxKustomization
 		if ofFlux && makers[ns] != nil && !slices.ContainsFunc(makers[ns], inTime) {
 			all.add(it, finding{rule: "missing-namespace", severity: Warning, subject: ns, stuck: fluxTool,
@@ -221,17 +221,13 @@ func lateNamespaces(c *checker) {
 
 // lateInputs reports definitions of Flux that take values from an object of a unit that waits for them.
 func lateInputs(c *checker) {
-	before := map[string]map[string]bool{}
 	for _, r := range c.refs {
 		values := c.target(r.to)
 		if !r.input || r.optional || values == nil || c.bootstrapSecrets[r.to] {
 			continue
 		}
 		own, maker := flux.UnitName(r.from.ID), values.Origin.Unit
-		if before[maker] == nil {
-			before[maker] = unitsUpTo(c, maker)
-		}
-		if maker != own && before[maker][own] { // the rendering reports values from the unit itself
+		if maker != own && unitsUpTo(c, maker)[own] { // the rendering reports values from the unit itself
 			c.report(r.from, finding{rule: manifests.OrderDeadlock, severity: Warning, subject: r.to.String(), stuck: fluxTool,
 				message: fmt.Sprintf("Flux would be stuck on a new cluster: {} takes values from %s of %s, which waits for it", r.to, maker),
 				fix:     "Move it to a Kustomization that is applied earlier. If you apply it by hand, pass it with --bootstrap-file."})
