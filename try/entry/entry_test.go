@@ -151,6 +151,13 @@ func TestFind(t *testing.T) {
 		"Applications that are applied with an app of apps": {appOfApps(files{
 			"boot/tool.yaml": application("tool", "{source: {chart: a}}"), "bootstrap/cni.yaml": application("cni", "{source: {chart: a}}"),
 		}), ".", "[[boot bootstrap]]"},
+		"a bootstrap directory in an archive": {appOfApps(files{
+			"holding/bootstrap/logs.yaml": application("logs", "{source: {chart: a}}"),
+		}), ".", "[[boot]]"},
+		"a root that picks its Applications from beside kustomizations": {files{
+			"boot/root.yaml":    application("root", "{source: {repoURL: a, path: apps, directory: {recurse: true, include: '*/app.yaml'}}}"),
+			"apps/web/app.yaml": application("web", "{source: {path: apps/web}}"), "apps/web/kustomization.yaml": "",
+		}, ".", "[[boot]]"},
 		"a small environment beside an app of apps": {appOfApps(files{
 			"staging/a.yaml": application("a", "{source: {path: web/old}}"),
 		}), ".", "[[boot] [staging]]"},

@@ -54,7 +54,7 @@ func newGraph(parts []*part) graph {
 		}
 		g.next[p] = slices.Clone(g.includes[p])
 		for _, pattern := range text.Distinct(p.deploys) {
-			for _, to := range g.at(pattern) {
+			for _, to := range slices.Concat(g.at(pattern), g.picked(p, pattern)) {
 				if p.selects(pattern, to) {
 					g.next[p] = append(g.next[p], to)
 					g.named[to] = g.named[to] || !strings.Contains(pattern, "*")
@@ -76,6 +76,23 @@ func (p *part) selects(pattern string, to *part) bool {
 		return (include == "" || unknown || argocd.Matches(include, file)) && !argocd.Matches(exclude, file)
 	}
 	return p.directories[pattern] == nil || slices.ContainsFunc(p.directories[pattern], reads)
+}
+
+// picked returns the files beside or below kustomizations that a source of Argo CD names in directory.include. Argo CD does
+// not build those kustomizations, but reads single files.
+func (g graph) picked(p *part, dir string) (files []*part) {
+	for _, directory := range p.directories[dir] {
+		include := nested.String(directory, "include")
+		if include == "" {
+			continue
+		}
+		for _, to := range g.parts {
+			if to.inner && to.form == plainFile && Within(to.path, dir) && argocd.Matches(include, strings.TrimPrefix(to.path, dir+"/")) {
+				files = append(files, to)
+			}
+		}
+	}
+	return files
 }
 
 // at returns the parts that a pattern means.

@@ -35,11 +35,10 @@ func (g graph) leftovers(entries []*entry) (copies, loose []*entry) {
 		if !e.isLeaf() || slices.Contains(roots, e) || !slices.ContainsFunc(roots, sameStage) {
 			continue
 		}
-		beside := func(root *entry) bool { return path.Dir(root.path) == path.Dir(e.path) }
 		switch {
 		case deployed.HasAll(e.objects...) && paths.HasAll(e.deploys...):
 			copies = append(copies, e)
-		case deployed.HasAll(e.objects...), !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path):
+		case deployed.HasAll(e.objects...), !slices.ContainsFunc(roots, e.goesWith):
 			loose = append(loose, e)
 		}
 	}
@@ -47,6 +46,16 @@ func (g graph) leftovers(entries []*entry) (copies, loose []*entry) {
 		return copies, loose
 	}
 	return copies, nil
+}
+
+// goesWith reports whether a file is probably applied with a root: it is beside that, or in a directory such as bootstrap
+// whose parent has the root too. A copy of such a directory in an archive does not count.
+func (e *entry) goesWith(root *entry) bool {
+	if path.Dir(root.path) == path.Dir(e.path) {
+		return true
+	}
+	at := bootstrap.FindStringIndex(e.path)
+	return at != nil && Within(root.path, cleaned(e.path[:at[0]]))
 }
 
 // children returns the parts with definitions that an entry point deploys, and does not apply itself.
