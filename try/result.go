@@ -313,9 +313,14 @@ func (c *Cluster) Answer() string {
 	return answer
 }
 
+// also names the first gaps of an answer that they do not decide.
 func also(gaps []string) string {
+	const most = 3
 	if len(gaps) == 0 {
 		return ""
+	}
+	if len(gaps) > most {
+		gaps = append(gaps[:most-1:most-1], fmt.Sprintf("-o json lists %d more gaps", len(gaps)-most+1))
 	}
 	return "; also, " + strings.Join(gaps, ", and ")
 }

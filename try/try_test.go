@@ -194,3 +194,10 @@ func TestSecretsWithOneName(t *testing.T) {
 		t.Errorf("different content: %v", err)
 	}
 }
+
+func TestAnswerCountsTheGapsThatDoNotDecideIt(t *testing.T) {
+	c := Linted([]string{"."}, &lint.Report{Findings: []lint.Finding{{Severity: lint.Error}}}, nil, "a", "b", "c", "d")
+	if got, want := c.Answer(), "Would come up: no; also, a, and b, and -o json lists 2 more gaps"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
