@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"io/fs"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -22,8 +23,11 @@ var (
 		`kubectl\b.* (?:apply|create) .*https?://(\S+))`)
 	installWord = regexp.MustCompile(`[a-z0-9]+(-[a-z0-9]+)*`)
 	// instructions matches the files that tell how to set up a cluster. Other documents often have mere examples.
-	instructions  = regexp.MustCompile(`(?i)^readme\.md$|(^|/)[^/]*(bootstrap|install|setup)[^/]*(\.md|\.sh|/readme\.md|/[^/]*\.sh)$`)
-	createSecret  = regexp.MustCompile(`(?m)^[^#\n]*\bkubectl\b.* create +secret +[a-z-]+ +(?:(?:-n|--namespace)[ =]\S+ +)?["']?([\w.-]+).*`)
+	instructions = regexp.MustCompile(`(?i)^readme\.md$|(^|/)[^/]*(bootstrap|install|setup)[^/]*(\.md|\.sh|/readme\.md|/[^/]*\.sh)$`)
+	// create matches a command that creates one of createdKinds. Only the namespace can be before the name.
+	create = regexp.MustCompile(`(?m)^[^#\n]*\bkubectl\b.* create +(?:(secret) +[a-z-]+|(configmap|cm|namespace|ns)) +` +
+		`(?:(?:-n|--namespace)[ =]\S+ +)?["']?([\w.-]+).*`)
+	createdKinds  = map[string]string{"secret": "Secret", "configmap": "ConfigMap", "cm": "ConfigMap", "namespace": "Namespace", "ns": "Namespace"}
 	namespaceFlag = regexp.MustCompile(` (?:-n|--namespace)[ =]+["']?([^\s"'\x60]+)`)
 )
 
@@ -32,7 +36,7 @@ const maxPageBytes, maxPagesBytes = 256 << 10, 4 << 20
 
 // stepsByHand reads the pages and scripts of a repository.
 func stepsByHand(files fs.FS) lint.ByHand {
-	found := lint.ByHand{Created: map[manifests.ID]string{}, Mentioned: map[string]string{}, Installed: map[string]string{}}
+	found := lint.ByHand{Created: map[manifests.ID]string{}, Mentioned: map[manifests.ID]string{}, Installed: map[string]string{}}
 	left := int64(maxPagesBytes)
 	_ = fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, _ error) error { // what cannot be read provides nothing
 		if !pagesAndScripts.MatchString(name) || historyOrForeign.MatchString(name) {
@@ -45,10 +49,11 @@ func stepsByHand(files fs.FS) lint.ByHand {
 		left -= info.Size()
 		content, _ := fs.ReadFile(files, name)
 		joined := strings.ReplaceAll(strings.ReplaceAll(string(content), "\r", ""), "\\\n", " ")
-		keepFirst(found.Mentioned, mentionedIn(joined), name)
+		created := createdIn(joined)
+		keepFirst(found.Mentioned, slices.Concat(created, mentionedIn(joined)), name)
 		keepFirst(found.Installed, installedIn(joined), name)
 		if instructions.MatchString(name) {
-			keepFirst(found.Created, createdIn(joined), name)
+			keepFirst(found.Created, created, name)
 		}
 		return nil
 	})
@@ -72,29 +77,33 @@ func installedIn(content string) (words []string) {
 	return words
 }
 
-// mentionedIn returns the names in those paragraphs that speak of Secrets.
-func mentionedIn(content string) (names []string) {
+// mentionedIn returns a Secret for each name in those paragraphs that speak of Secrets.
+func mentionedIn(content string) (names []manifests.ID) {
 	for paragraph := range strings.SplitSeq(content, "\n\n") {
 		if !strings.Contains(strings.ToLower(paragraph), "secret") {
 			continue
 		}
 		for _, name := range objectName.FindAllString(paragraph, -1) {
-			names = append(names, strings.Trim(name, "`"))
+			names = append(names, manifests.ID{Kind: "Secret", Name: strings.Trim(name, "`")})
 		}
 	}
 	return names
 }
 
-// createdIn returns the Secrets that the commands in a text create.
-func createdIn(content string) (secrets []manifests.ID) {
-	for _, match := range createSecret.FindAllStringSubmatch(content, -1) {
+// createdIn returns the objects that the commands in a text create.
+func createdIn(content string) (objects []manifests.ID) {
+	for _, match := range create.FindAllStringSubmatch(content, -1) {
 		command := match[0]
 		if strings.Contains(command, "--dry-run") && !strings.Contains(command, " apply ") {
-			continue // its output is meant to be encrypted and committed
+			continue // its output is meant to be committed
 		}
-		secrets = append(secrets, manifests.ID{Kind: "Secret", Namespace: namespaceOf(command), Name: match[1]})
+		id := manifests.ID{Kind: createdKinds[match[1]+match[2]], Name: match[3]}
+		if id.Kind != "Namespace" {
+			id.Namespace = namespaceOf(command)
+		}
+		objects = append(objects, id)
 	}
-	return secrets
+	return objects
 }
 
 // namespaceOf returns the namespace of a command of kubectl; "" if it is a variable.

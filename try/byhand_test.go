@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 func TestPagesAreReadWithinLimits(t *testing.T) {
@@ -16,7 +18,7 @@ func TestPagesAreReadWithinLimits(t *testing.T) {
 	for n := range maxPagesBytes / maxPageBytes {
 		files[fmt.Sprintf("docs/%02d.md", n)] = page("shop-admin", maxPageBytes)
 	}
-	if got := stepsByHand(files).Mentioned; len(got) != 1 || got["shop-admin"] != "docs/00.md" {
+	if got := stepsByHand(files).Mentioned; len(got) != 1 || got[manifests.ID{Kind: "Secret", Name: "shop-admin"}] != "docs/00.md" {
 		t.Errorf("mentioned: %v", got)
 	}
 }

@@ -33,6 +33,8 @@ type merger struct {
 	pathNamespaces map[string]string
 	// assume is Options.Assume.
 	assume bool
+	// alsoIn becomes Result.AlsoIn.
+	alsoIn map[manifests.ID][]string
 }
 
 // merged keeps one rendering of each object. Units win over state paths, because their tool manages
@@ -74,7 +76,10 @@ func (m *merger) merged(static []manifests.Object) ([]manifests.Object, error) {
 		if c.id != first.id || first.object.Unstructured == nil {
 			first = c
 			kept = append(kept, c.object)
-		} else if err := m.again(first, c, &kept[len(kept)-1]); err != nil {
+			continue
+		}
+		m.alsoIn[c.id] = append(m.alsoIn[c.id], c.object.Origin.Unit)
+		if err := m.again(first, c, &kept[len(kept)-1]); err != nil {
 			faults = append(faults, err)
 		}
 	}

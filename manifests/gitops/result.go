@@ -38,7 +38,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 	if err != nil {
 		return nil, err
 	}
-	m := &merger{d.problems, cluster, d.tools, units, d.options.PathNamespaces, d.options.Assume}
+	m := &merger{d.problems, cluster, d.tools, units, d.options.PathNamespaces, d.options.Assume, map[manifests.ID][]string{}}
 	objects, err := m.merged(rendered.Objects)
 	if err != nil {
 		return nil, err
@@ -63,6 +63,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 		Pins:       pins,
 		Faults:     d.faults,
 		Unfinished: unfinished,
+		AlsoIn:     m.alsoIn,
 		Empty:      d.empty(),
 	}
 	r.Makers = d.attempt.makers(d.state)

@@ -29,10 +29,10 @@ type Assumptions struct {
 
 // ByHand is what the pages and scripts of a repository say about steps outside of Flux and Argo CD. Each value is a file.
 type ByHand struct {
-	// Created has the Secrets that the instructions create. An ID without a namespace can be in any.
+	// Created has the objects that the instructions create. An ID without a namespace can be in any.
 	Created map[manifests.ID]string
-	// Mentioned has what may be the name of a Secret.
-	Mentioned map[string]string
+	// Mentioned has the objects that any file creates, and what may be the name of a Secret.
+	Mentioned map[manifests.ID]string
 	// Installed has the words of the commands that install something.
 	Installed map[string]string
 }
@@ -68,7 +68,7 @@ func assume(c *checker) (needs []Need) {
 		}
 		return need.What != ""
 	})
-	needs = append(needs, leftToUser(c)...)
+	needs = slices.Concat(needs, leftToUser(c), lateProjects(c))
 	if needsKey := noteSecretValues(c); needsKey && !slices.Contains(needs, someSOPSKey) {
 		needs = append(needs, someSOPSKey)
 	}
@@ -128,15 +128,22 @@ func neededByTool(c *checker, f Finding) Need {
 	return Need{}
 }
 
-// neededByHand covers the Secrets that the instructions of the repository create.
+// neededByHand covers the objects that the instructions of the repository create.
 func neededByHand(c *checker, f Finding) Need {
+	if file := fileFor(f, c.in.Assume.ByHand.Created); file != "" {
+		return object(f.Missing, "created as in "+file)
+	}
+	return Need{}
+}
+
+// fileFor returns the page or script that has the object which a finding misses, or "".
+func fileFor(f Finding, files map[manifests.ID]string) string {
+	if !slices.Contains([]string{"missing-secret", "missing-configmap", "missing-namespace"}, f.Rule) {
+		return ""
+	}
 	anywhere := f.Missing
 	anywhere.Namespace = ""
-	file := cmp.Or(c.in.Assume.ByHand.Created[f.Missing], c.in.Assume.ByHand.Created[anywhere])
-	if f.Rule != "missing-secret" || file == "" {
-		return Need{}
-	}
-	return object(f.Missing, "created as in "+file)
+	return cmp.Or(files[f.Missing], files[anywhere])
 }
 
 // leftToUser turns the errors about what a page or a script seems to provide into warnings, and returns it as needs.
@@ -147,20 +154,31 @@ func leftToUser(c *checker) (needs []Need) {
 		if f.Severity != Error && f.Outlook != Unlikely {
 			continue
 		}
-		switch product := productOf(f); {
-		case f.Rule == "missing-secret" && byHand.Mentioned[f.Missing.Name] != "":
-			f.Gap = "you have to create {} yourself"
-			need := object(f.Missing, "which "+byHand.Mentioned[f.Missing.Name]+" names")
+		switch product, page := productOf(f), fileFor(f, byHand.Mentioned); {
+		case byHand.Installed[product] != "":
+			needs = append(needs, Need{What: product + ", installed as in " + byHand.Installed[product]})
+		case page != "":
+			need := object(f.Missing, "which "+page+" names")
 			need.Guessed = true
 			needs = append(needs, need)
-		case byHand.Installed[product] != "":
-			f.Gap = "you have to install " + product + " yourself"
-			needs = append(needs, Need{What: product + ", installed as in " + byHand.Installed[product]})
 		default:
 			continue
 		}
-		f.Severity, f.Outlook, f.Excusable = Warning, "", false
+		f.Severity, f.Outlook, f.Excusable, f.Gap = Warning, "", false, byUser
 		c.found[i] = f
+	}
+	return needs
+}
+
+// lateProjects returns the AppProjects that come only through an Application of their own. Argo CD does not sync an Application
+// without its project.
+func lateProjects(c *checker) (needs []Need) {
+	for _, u := range c.in.Units {
+		project := projectOf(c, c.Get(u.Definition))
+		inTime := func(unit string) bool { return !unitsUpTo(c, unit)[u.Name] }
+		if project != nil && !slices.ContainsFunc(unitsWith(c, project), inTime) {
+			needs = append(needs, object(project.ID, "applied with kubectl, because Argo CD needs it to sync "+project.Origin.File))
+		}
 	}
 	return needs
 }

@@ -46,6 +46,8 @@ type Input struct {
 	Invalid []manifests.Problem
 	// Stripped is as in gitops.Result.
 	Stripped bool
+	// AlsoIn is as in gitops.Result.
+	AlsoIn map[manifests.ID][]string
 	// Empty are definitions that were expanded to no object.
 	Empty []manifests.Object
 	// Ignore is as in Report.Ignore.

@@ -79,14 +79,17 @@ func besideRelease(c *checker) {
 		} else if c.installedLater(it.ID.GroupKind()) {
 			source = c.installer(it.ID.Group)
 		}
-		if source != nil && templatedTogether(c, it, source) {
+		if source == nil || anyInTime(c, c.in.AlsoIn[source.ID], it) {
+			continue
+		}
+		if templatedTogether(c, it, source) {
 			all.add(it, finding{rule: "resource-beside-its-release", subject: it.Origin.Unit, stuck: fluxTool,
 				message: "Flux would be stuck on a new cluster: " + it.Origin.Unit + " has {}, but the CRD is a template of the same chart",
 				why:     "Helm looks up the kinds of all templates before it installs any. Refloat gets past this, but Flux alone never does.",
 				fix:     "Move the custom resource to a later release, or make it a post-install hook."})
 		}
 		applier := c.dryRunBy(it)
-		if source == nil || applier == nil {
+		if applier == nil {
 			continue
 		}
 		if by := leadingTo(c, source, it.Origin.Unit); by != nil && !by.Is(index.CRD) { // both tools apply a CRD first
@@ -193,12 +196,23 @@ func unitsUpTo(c *checker, unit string) map[string]bool {
 	return c.upTo[unit]
 }
 
+// anyInTime reports whether one of the units is that of an object, or does not wait for that one.
+func anyInTime(c *checker, units []string, it *item) bool {
+	own := it.Origin.Unit
+	return slices.ContainsFunc(units, func(unit string) bool { return unit == own || !unitsUpTo(c, unit)[own] })
+}
+
+// unitsWith returns all units that render an object.
+func unitsWith(c *checker, it *item) []string {
+	return append([]string{it.Origin.Unit}, c.in.AlsoIn[it.ID]...)
+}
+
 // lateNamespaces reports Kustomizations of Flux with objects in a namespace that only later units create.
 func lateNamespaces(c *checker) {
 	makers := map[string][]string{}
-	for _, o := range c.in.Objects { // the index has only one of several copies
-		if o.Unstructured != nil && o.GroupKind() == index.Namespace && !builtin.Namespace(o.GetName()) {
-			makers[o.GetName()] = append(makers[o.GetName()], o.Origin.Unit)
+	for _, ns := range c.OfKind(index.Namespace) {
+		if !builtin.Namespace(ns.ID.Name) {
+			makers[ns.ID.Name] = unitsWith(c, ns)
 		}
 	}
 	for secret := range c.bootstrapSecrets {
@@ -207,9 +221,8 @@ func lateNamespaces(c *checker) {
 	all := groups{}
 	for _, it := range c.Items {
 		ns, own := it.ID.Namespace, it.Origin.Unit
-		inTime := func(unit string) bool { return unit == own || !unitsUpTo(c, unit)[own] }
 		ofFlux := c.units[own].Definition.GroupKind() == index.FluxKustomization
-		if ofFlux && makers[ns] != nil && !slices.ContainsFunc(makers[ns], inTime) {
+		if ofFlux && makers[ns] != nil && !anyInTime(c, makers[ns], it) {
 			all.add(it, finding{rule: "missing-namespace", severity: Warning, subject: ns, stuck: fluxTool,
 				missing: manifests.NewID(index.Namespace, "", ns), fix: "Move the Namespace to this Kustomization or an earlier one.",
 				message: fmt.Sprintf("Flux would be stuck on a new cluster: %s has {}, but Namespace %s comes from %s, which waits for it",

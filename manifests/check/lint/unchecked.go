@@ -96,14 +96,20 @@ const mayNotStart = "pods may not start without {}"
 // withoutData is the gap for objects that start empty. Here, {} stands for those objects.
 const withoutData = "a new cluster lacks the data of {}"
 
+// byUser is the gap of what a page or a script seems to provide.
+const byUser = "you have to provide {} yourself"
+
 // Gaps returns those of the findings, each once.
 func (r *Report) Gaps() (gaps []string) {
 	open := slices.DeleteFunc(slices.Clone(r.Findings), func(f Finding) bool { return f.Gap == "" || f.Excusable || f.Severity == Error })
 	for _, same := range text.Group(open, func(f Finding) string { return f.Gap }) {
 		var subjects []string
 		for _, f := range same {
-			if f.Gap == withoutData {
+			switch f.Gap {
+			case withoutData:
 				f.Subject = f.Object.String()
+			case byUser:
+				f.Subject = f.lacks()
 			}
 			subjects = append(subjects, f.Subject)
 		}
