@@ -132,8 +132,8 @@ func (j *job) definitions(crds []helmchart.CRD, result *Result) ([]manifests.Obj
 
 // These begin with fixed text or at the start, so that a search need not look at each byte of a large output.
 var (
-	// marker matches the start of a document. Helm also accepts text directly after ---.
-	marker = regexp.MustCompile(`\n---([^\s-])`)
+	// marker matches a document that starts on the line of ---. Helm accepts that, and YAML does not for a map of several lines.
+	marker = regexp.MustCompile(`\n---([^\s-]|[ \t]+[^\s#])`)
 	// These match the indentation of the first line of a document, which Helm removes.
 	firstIndent = regexp.MustCompile(`\A(\s*\n)[ \t]+`)
 	laterIndent = regexp.MustCompile(`(\n---\s*\n)[ \t]+`)
@@ -142,7 +142,7 @@ var (
 // documents decodes the output of one template. Its line numbers are not those of the template, so
 // only errors contain them, with an explanation.
 func (j *job) documents(file, text string, result *Result) ([]manifests.Object, error) {
-	text = marker.ReplaceAllString("\n"+text, "\n--- $1")
+	text = marker.ReplaceAllString("\n"+text, "\n---\n$1")
 	text = laterIndent.ReplaceAllString(text, "$1")
 	text = firstIndent.ReplaceAllString(text, "$1")
 	text = text[1:]

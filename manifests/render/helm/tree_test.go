@@ -3,6 +3,7 @@ package helm
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -63,18 +64,19 @@ func TestMissingDependenciesAreFetched(t *testing.T) {
 		"out":    {"Chart.yaml": app + "  - {name: free, version: 1.x, repository: 'file://../../../etc'}\n"},
 		"loop":   {"Chart.yaml": app + "  - {name: app, version: 1.x, repository: 'file://.'}\n"},
 		"packed": {"Chart.yaml": app + dependency, "charts/demo-1.0.0.tgz": string(demoArchive("1.0.0"))},
+		"stale":  {"Chart.yaml": app + dependency, "charts/demo-0.9.0.tgz": string(demoArchive("0.9.0"))},
 		"parts/free": {
 			"Chart.yaml": "apiVersion: v2\nname: free\nversion: 1.5.0\n", "templates/a.yaml": configMap + "data: {version: free}\n",
 		},
 	})
-	for dir, want := range map[string]string{"app": "1.1.0", "free": "1.2.0", "local": "free", "packed": "1.0.0"} {
+	for dir, want := range map[string]string{"app": "1.1.0", "free": "1.2.0", "local": "free", "packed": "1.0.0", "stale": "0.9.0"} {
 		c, err := chart.FromFS(t.Context(), files, dir, chart.TreeOptions{Fetch: download})
 		if err != nil {
 			t.Errorf("%s: %v", dir, err)
 			continue
 		}
 		result := rendered(t, request(c))
-		if data := result.Objects[0].Object["data"].(map[string]any); data["version"] != want {
+		if data := result.Objects[0].Object["data"].(map[string]any); data["version"] != want || len(result.Objects) != 1 {
 			t.Errorf("%s renders version %v, not %s", dir, data["version"], want)
 		}
 	}
@@ -168,4 +170,16 @@ func download(ctx context.Context, ref chart.Ref) (*chart.Chart, error) {
 		return nil, err
 	}
 	return got.Chart, nil
+}
+
+// Version 2.4.1 of the chart connect of 1Password trims the line break after ---. SplitManifests of Helm 4.2 accepts that.
+func TestDocumentStartsOnTheLineOfItsMarker(t *testing.T) {
+	var template string
+	for i, marker := range []string{"---", "---", "--- ", "---# a\n", "--- # a\n"} {
+		template += fmt.Sprintf("%skind: ConfigMap\napiVersion: v1\nmetadata: {name: c%d}\n", marker, i)
+	}
+	c := chartOf(t, map[string]string{"Chart.yaml": app, "templates/a.yaml": template})
+	if got := rendered(t, request(c)).Objects; len(got) != 5 {
+		t.Errorf("got %v", ids(got))
+	}
 }

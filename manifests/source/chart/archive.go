@@ -178,16 +178,15 @@ func arrange(c *helmchart.Chart) {
 	}
 }
 
-// missing returns the dependencies in Chart.yaml that the chart does not contain.
+// missing returns the dependencies in Chart.yaml that the chart does not contain. Helm, Flux and Argo CD look only at
+// the names, so they use one that is packed in another version.
 func missing(c *helmchart.Chart) []*helmchart.Dependency {
 	var absent []*helmchart.Dependency
 	for _, want := range c.Metadata.Dependencies {
 		if want == nil {
 			continue
 		}
-		held := slices.ContainsFunc(c.Dependencies(), func(have *helmchart.Chart) bool {
-			return have.Name() == want.Name && compatible(want.Version, have.Metadata.Version)
-		})
+		held := slices.ContainsFunc(c.Dependencies(), func(have *helmchart.Chart) bool { return have.Name() == want.Name })
 		if !held {
 			absent = append(absent, want)
 		}
