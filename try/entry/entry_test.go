@@ -151,6 +151,14 @@ func TestFind(t *testing.T) {
 		"Applications that are applied with an app of apps": {appOfApps(files{
 			"boot/tool.yaml": application("tool", "{source: {chart: a}}"), "bootstrap/cni.yaml": application("cni", "{source: {chart: a}}"),
 		}), ".", "[[boot bootstrap]]"},
+		"a file for users to copy": {files{
+			"boot/web.yaml": application("web", "{source: {path: web}}"), "web/a.yaml": object("a"),
+			"new/app.yaml": application("CHANGE_ME-app", "{source: {path: CHANGE_ME}}"),
+		}, ".", "[[boot]]"},
+		"a root that another file repeats, with more": {files{
+			"boot/old.yaml": application("root", "{source: {path: web}}"), "web/a.yaml": object("a"),
+			"boot/all.yaml": application("root", "{source: {path: web}}") + "---\n" + object("b"),
+		}, ".", "[[boot/all.yaml]]"},
 		"a bootstrap directory in an archive": {appOfApps(files{
 			"holding/bootstrap/logs.yaml": application("logs", "{source: {chart: a}}"),
 		}), ".", "[[boot]]"},

@@ -31,6 +31,10 @@ func (g graph) leftovers(entries []*entry) (copies, loose []*entry) {
 		paths.Insert(p.deploys...)
 	}
 	for _, e := range entries {
+		if slices.ContainsFunc(entries, e.repeatedBy) {
+			copies = append(copies, e)
+			continue
+		}
 		sameStage := func(root *entry) bool { return stageOf(e) == "" || stageOf(e) == stageOf(root) }
 		if !e.isLeaf() || slices.Contains(roots, e) || !slices.ContainsFunc(roots, sameStage) {
 			continue
@@ -46,6 +50,15 @@ func (g graph) leftovers(entries []*entry) (copies, loose []*entry) {
 		return copies, loose
 	}
 	return copies, nil
+}
+
+// repeatedBy reports whether a file beside a root has all its definitions with their paths, and further objects.
+func (e *entry) repeatedBy(other *entry) bool {
+	beside := path.Dir(other.path) == path.Dir(e.path) && stageOf(other) == stageOf(e)
+	if !e.leads || e.form != plainFile || !beside || len(other.objects) <= len(e.objects) {
+		return false
+	}
+	return sets.New(other.objects...).HasAll(e.objects...) && slices.Equal(other.deploys, e.deploys)
 }
 
 // goesWith reports whether a file is probably applied with a root: it is beside that, or in a directory such as bootstrap

@@ -260,7 +260,7 @@ func (s *scanner) file(name string, data []byte, inner bool) {
 	case len(all) > 0 && nested.String(all[0], "metadata", "uid") != "" && all[0]["status"] != nil: // it was saved from a cluster
 		s.foreign = append(s.foreign, name)
 		return
-	case !valid && !inner && template.Match(data):
+	case !inner && (!valid && template.Match(data) || slices.ContainsFunc(all, hasPlaceholderName)):
 		s.unread, s.foreign = append(s.unread, Unread{File: name}), append(s.foreign, name)
 		return
 	}
@@ -278,6 +278,13 @@ func (s *scanner) file(name string, data []byte, inner bool) {
 		s.definition(p, gk, d)
 	}
 	s.parts = append(s.parts, p)
+}
+
+// placeholder matches what users replace in a name, such as CHANGE_ME or <app>.
+var placeholder = regexp.MustCompile(`(^|-)[A-Z]+_[A-Z]|<[\w -]+>`)
+
+func hasPlaceholderName(d map[string]any) bool {
+	return placeholder.MatchString(nested.String(d, "metadata", "name"))
 }
 
 // documents returns the documents of a file, up to the first invalid one.
