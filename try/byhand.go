@@ -13,15 +13,18 @@ import (
 
 var (
 	// pagesAndScripts matches documentation, and the code that prepares a cluster outside of Flux and Argo CD.
-	pagesAndScripts = regexp.MustCompile(`(?i)\.(md|sh|tf)$|(^|/)(makefile|justfile|taskfile\.ya?ml)$|(^|/)(ansible|playbooks)/.*\.ya?ml$`)
+	pagesAndScripts = regexp.MustCompile(`(?i)\.(md|sh|tf)$|(^|/)(makefile|justfile|tiltfile|taskfile\.ya?ml)$|(^|/)(ansible|playbooks)/.*\.ya?ml$`)
 	// historyOrForeign matches those that do not describe the present cluster.
 	historyOrForeign = regexp.MustCompile(`(?i)(^|/)(changelog[^/]*$|(charts|node_modules|vendor)/)`)
 	// objectName matches what is unlikely to be a mere word.
 	objectName = regexp.MustCompile(`\x60[a-z0-9]+\x60|\b[a-z0-9]+([.-][a-z0-9]+)+`)
-	// install matches a command that installs a chart or a published file. Only flags can be between helm and its verb.
+	// install matches a command that installs a chart or a published file, and the call for a chart in a Tiltfile.
+	// Only flags can be between helm and its verb.
 	install = regexp.MustCompile(`(?m)^[^#\n]*\b(?:helm(?: +-\S+(?: +\S+)?)* +(?:install|upgrade) (.*)|` +
-		`kubectl\b.* (?:apply|create) .*https?://(\S+))`)
-	installWord = regexp.MustCompile(`[a-z0-9]+(-[a-z0-9]+)*`)
+		`kubectl\b.* (?:apply|create) .*https?://(\S+)|helm_(?:resource|remote)\(([^)]*))`)
+	// programVariable matches a variable that stands for kubectl or helm.
+	programVariable = regexp.MustCompile(`"?\$[{(]?(KUBECTL|HELM)\b[})]?"?`)
+	installWord     = regexp.MustCompile(`[a-z0-9]+(-[a-z0-9]+)*`)
 	// instructions matches the files that tell how to set up a cluster. Other documents often have mere examples.
 	instructions = regexp.MustCompile(`(?i)^readme\.md$|(^|/)[^/]*(bootstrap|install|setup)[^/]*(\.md|\.sh|/readme\.md|/[^/]*\.sh)$`)
 	// create matches a command that creates one of createdKinds. Only the namespace can be before the name.
@@ -49,6 +52,7 @@ func stepsByHand(files fs.FS) lint.ByHand {
 		left -= info.Size()
 		content, _ := fs.ReadFile(files, name)
 		joined := strings.ReplaceAll(strings.ReplaceAll(string(content), "\r", ""), "\\\n", " ")
+		joined = programVariable.ReplaceAllStringFunc(joined, func(v string) string { return strings.ToLower(strings.Trim(v, `"${}()`)) })
 		created := createdIn(joined)
 		keepFirst(found.Mentioned, slices.Concat(created, mentionedIn(joined)), name)
 		keepFirst(found.Installed, installedIn(joined), name)
@@ -69,7 +73,7 @@ func keepFirst[K comparable](files map[K]string, keys []K, file string) {
 // installedIn returns the words of the commands that install something, such as gateway-api, and their first parts.
 func installedIn(content string) (words []string) {
 	for _, match := range install.FindAllStringSubmatch(content, -1) {
-		for _, word := range installWord.FindAllString(match[1]+match[2], -1) {
+		for _, word := range installWord.FindAllString(match[1]+match[2]+match[3], -1) {
 			first, _, _ := strings.Cut(word, "-")
 			words = append(words, word, first)
 		}

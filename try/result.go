@@ -91,8 +91,6 @@ type Drill struct {
 	Containers bool `json:"containers,omitempty"`
 	// Reclassed counts the claims that got the default StorageClass in place of one from outside of the repository.
 	Reclassed int `json:"claimsWithDefaultClass,omitempty"`
-	// OnAnyNode counts the demands for node labels or devices that were ignored, because the repository does not define the nodes.
-	OnAnyNode int `json:"ignoredNodeDemands,omitempty"`
 	// Keyless is true if encrypted values were not decrypted.
 	Keyless bool `json:"placeholders,omitempty"`
 }
@@ -147,7 +145,7 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 			Omitted:     omitted,
 			Containers:  c.Sandbox.Containers,
 		}
-		c.Drill.Reclassed, c.Drill.OnAnyNode = changes(r, drill.StorageClassRule), changes(r, drill.NodesRule)
+		c.addChanges(r.Drilled)
 		c.Drill.Keyless = c.Sandbox.Keyless
 		// The user can add a CRD that is missing, but not one that an operator or the distribution installs.
 		missing := slices.ContainsFunc(c.unread, func(f lint.Finding) bool { return f.Rule == manifests.MissingDefinition })
@@ -174,14 +172,17 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	}
 }
 
-// changes counts what a rule of the drill has changed.
-func changes(r *report.Report, rule string) (n int) {
-	for _, change := range r.Drilled {
-		if change.Rule == rule {
-			n++
+// addChanges records what the drill has done without, because the repository does not define the nodes and their storage.
+func (c *Cluster) addChanges(changes []drill.Change) {
+	for _, change := range changes {
+		if change.Rule == drill.StorageClassRule {
+			c.Drill.Reclassed++
+		}
+		need := lint.Need{What: "nodes with " + change.Demand}
+		if change.Demand != "" && !slices.Contains(c.Needs, need) {
+			c.Needs = append(c.Needs, need)
 		}
 	}
-	return n
 }
 
 // addFailed records an object that ended the drill. It reports whether it added a finding.
@@ -359,9 +360,6 @@ func (d *Drill) Limits() string {
 	}
 	if d.Reclassed > 0 {
 		limits = append(limits, text.Count(d.Reclassed, "claim")+" used the default StorageClass of the sandbox")
-	}
-	if d.OnAnyNode > 0 {
-		limits = append(limits, "the drill ignored "+text.Count(d.OnAnyNode, "demand")+" for node labels or devices")
 	}
 	if d.Keyless {
 		limits = append(limits, "encrypted values were placeholders")

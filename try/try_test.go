@@ -38,7 +38,7 @@ func TestVerdict(t *testing.T) {
 		return &r
 	}
 	anyNode := *verified
-	anyNode.Drilled = []drill.Change{{Rule: "Allowed"}, {Rule: drill.NodesRule}}
+	anyNode.Drilled = []drill.Change{{Rule: "Allowed"}, {Rule: drill.NodesRule, Demand: "a"}}
 	const unknown = "unknown, because the drill did not finish"
 	for name, test := range map[string]struct {
 		unread, omitted int
@@ -199,5 +199,16 @@ func TestAnswerCountsTheGapsThatDoNotDecideIt(t *testing.T) {
 	c := Linted([]string{"."}, &lint.Report{Findings: []lint.Finding{{Severity: lint.Error}}}, nil, "a", "b", "c", "d")
 	if got, want := c.Answer(), "Would come up: no; also, a, and b, and -o json lists 2 more gaps"; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestDemandsForNodesAreNeeds(t *testing.T) {
+	gpu := drill.Change{Rule: drill.NodesRule, Demand: "example.com/gpu"}
+	c := Linted([]string{"."}, &lint.Report{}, nil)
+	c.Drilled(&report.Report{
+		Verification: &report.Verification{Rendered: 1, Matched: 1}, RecoveryTimeSeconds: new(1.0), Drilled: []drill.Change{gpu, gpu},
+	}, "v1.36.0", 0)
+	if len(c.Needs) != 1 || c.Needs[0].What != "nodes with example.com/gpu" {
+		t.Errorf("needs: %v", c.Needs)
 	}
 }

@@ -20,6 +20,12 @@ import (
 // NodesRule is the rule of the changes that let a pod run on nodes that it does not select.
 const NodesRule = "Nodes"
 
+// recordDemand records that an object no longer requires something of its node.
+func (t *triage) recordDemand(i int, demand, why string) {
+	t.record(i, NodesRule, "does not require "+demand, why)
+	t.changes[i][len(t.changes[i])-1].Demand = demand
+}
+
 // withoutNodePools lets pods run on any node if they or their volumes ask for node labels that the drill does not have.
 func (t *triage) withoutNodePools() {
 	missing, why := t.missingLabels()
@@ -31,7 +37,7 @@ func (t *triage) withoutNodePools() {
 			continue
 		}
 		if removed := unselect(t.editPod(w), missing); len(removed) > 0 {
-			t.record(w.at, NodesRule, "does not require the node label "+strings.Join(removed, ", "), why)
+			t.recordDemand(w.at, "the node label "+strings.Join(removed, ", "), why)
 		}
 	}
 	for i, o := range t.objects {
@@ -39,7 +45,7 @@ func (t *triage) withoutNodePools() {
 			continue
 		}
 		if removed := matchAll(nested.Map(t.edit(i), "spec", "nodeAffinity", "required"), missing); len(removed) > 0 {
-			t.record(i, NodesRule, "does not require the node label "+strings.Join(text.Distinct(removed), ", "), why)
+			t.recordDemand(i, "the node label "+strings.Join(text.Distinct(removed), ", "), why)
 		}
 	}
 }
@@ -57,7 +63,7 @@ func (t *triage) withoutDevices() {
 				if strings.Contains(name, "/") {
 					delete(limits, name)
 					delete(requests, name)
-					t.record(w.at, NodesRule, "does not require "+name, "the sandbox has other nodes than the cluster")
+					t.recordDemand(w.at, name, "the sandbox has other nodes than the cluster")
 				}
 			}
 		}

@@ -112,6 +112,8 @@ type Change struct {
 	// Change completes a sentence that starts with the object. Why is the reason.
 	Change string `json:"change"`
 	Why    string `json:"why,omitempty"`
+	// Demand has the node labels or the device that a change of NodesRule removes. Reports do not store it.
+	Demand string `json:"-"`
 }
 
 // String returns the change as a sentence.

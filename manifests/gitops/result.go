@@ -56,15 +56,16 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 		return nil, err
 	}
 	r := &Result{
-		Objects:    objects,
-		OnlyRead:   onlyRead,
-		Skipped:    skipped,
-		Digest:     rendered.Digest,
-		Pins:       pins,
-		Faults:     d.faults,
-		Unfinished: unfinished,
-		AlsoIn:     m.alsoIn,
-		Empty:      d.empty(),
+		Objects:     objects,
+		OnlyRead:    onlyRead,
+		Skipped:     skipped,
+		Digest:      rendered.Digest,
+		Pins:        pins,
+		Faults:      d.faults,
+		Unfinished:  unfinished,
+		Definitions: d.ownDefinitions(),
+		AlsoIn:      m.alsoIn,
+		Empty:       d.empty(),
 	}
 	r.Makers = d.attempt.makers(d.state)
 	confine(units, r.Objects)
@@ -338,6 +339,18 @@ func causes(faults []error) []error {
 		return wrong
 	}
 	return faults
+}
+
+// ownDefinitions returns Result.Definitions.
+func (d *driver) ownDefinitions() (all []manifests.Object) {
+	for _, id := range d.attempt.ids() {
+		a := d.attempt[id]
+		onPurpose := a.skipped != nil && a.skipped.OnPurpose
+		if definition, found := d.state.Get(id); found && !onPurpose {
+			all = append(all, definition)
+		}
+	}
+	return all
 }
 
 // empty returns Result.Empty. A FluxInstance without spec.sync only installs Flux, and is not among them.

@@ -193,7 +193,8 @@ func (r *Result) input(ctx context.Context, snapshot *git.Snapshot, paths []stri
 		OpaqueSecrets: OpaqueSecrets(o.BootstrapSecrets),
 		Private:       rendered.Private,
 	}
-	in.Given, in.Empty, in.AlsoIn = o.BootstrapSecrets, rendered.Empty, rendered.AlsoIn
+	in.Given, in.Empty = o.BootstrapSecrets, rendered.Empty
+	in.AlsoIn, in.Definitions = rendered.AlsoIn, rendered.Definitions
 	for _, s := range rendered.Skipped {
 		if s.Unchecked() {
 			in.Unread = append(in.Unread, s)

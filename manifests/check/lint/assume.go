@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
@@ -68,7 +70,7 @@ func assume(c *checker) (needs []Need) {
 		}
 		return need.What != ""
 	})
-	needs = slices.Concat(needs, leftToUser(c), lateProjects(c))
+	needs = slices.Concat(needs, leftToUser(c), lateProjects(c), absentProvisioners(c))
 	if needsKey := noteSecretValues(c); needsKey && !slices.Contains(needs, someSOPSKey) {
 		needs = append(needs, someSOPSKey)
 	}
@@ -174,10 +176,43 @@ func leftToUser(c *checker) (needs []Need) {
 // without its project.
 func lateProjects(c *checker) (needs []Need) {
 	for _, u := range c.in.Units {
-		project := projectOf(c, c.Get(u.Definition))
+		project := projectOf(c, definitionOfUnit(c.state, u.Name))
 		inTime := func(unit string) bool { return !unitsUpTo(c, unit)[u.Name] }
 		if project != nil && !slices.ContainsFunc(unitsWith(c, project), inTime) {
 			needs = append(needs, object(project.ID, "applied with kubectl, because Argo CD needs it to sync "+project.Origin.File))
+		}
+	}
+	return needs
+}
+
+// commonWords are in the names of many provisioners, and so do not tell their product.
+var commonWords = []string{"com", "csi", "driver", "io", "k8s", "org", "provisioner", "sigs", "storage"}
+
+// absentProvisioners returns the provisioners of used StorageClasses of which the manifests show no sign.
+func absentProvisioners(c *checker) (needs []Need) {
+	var signs []string
+	for _, it := range slices.Concat(c.OfKind(schema.ParseGroupKind("CSIDriver.storage.k8s.io")), c.opaque) {
+		signs = append(signs, it.ID.Name)
+	}
+	for _, w := range c.workloads {
+		if nested.String(w.Pod, "serviceAccountName") == "" { // it has no right to create volumes
+			continue
+		}
+		for _, each := range containers(w) {
+			signs = append(signs, nested.String(each.raw, "image"))
+		}
+	}
+	all := strings.Join(signs, " ")
+	for _, claim := range c.claims() {
+		class := classOf(c, claim.raw)
+		if class == nil || class.Text("provisioner") == "kubernetes.io/no-provisioner" {
+			continue
+		}
+		provisioner := class.Text("provisioner")
+		words := strings.FieldsFunc(provisioner, func(r rune) bool { return strings.ContainsRune("./-", r) })
+		words = slices.DeleteFunc(words, func(word string) bool { return slices.Contains(commonWords, word) })
+		if !text.ContainsAny(all, words...) {
+			needs = append(needs, Need{What: "the provisioner " + provisioner + ", for StorageClass " + class.ID.Name})
 		}
 	}
 	return needs

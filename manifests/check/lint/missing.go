@@ -259,6 +259,10 @@ func filled(c *checker, it *item) bool {
 			return true
 		}
 	}
+	anywhere := manifests.ID{Kind: it.ID.Kind, Name: it.ID.Name}
+	if slices.Contains(c.produced.filled, it.ID) || slices.Contains(c.produced.filled, anywhere) {
+		return true
+	}
 	return nested.String(it.Raw, "type") == "kubernetes.io/service-account-token" || c.produced.has(it.ID)
 }
 

@@ -20,6 +20,8 @@ import (
 // namespaces.
 type products struct {
 	made map[manifests.ID]bool
+	// filled are the objects to which they only add keys.
+	filled []manifests.ID
 	// Index has the products that other packages need, too.
 	*known.Index
 	// arguments are names of Secrets in the arguments of containers, by namespace.
@@ -55,6 +57,9 @@ func (s *state) findProducts(in Input) *products {
 			if c.Unordered { // the index has the others
 				p.add(it.Raw, it.ID.Namespace, c)
 			}
+		}
+		for _, c := range it.Facts().Fills {
+			p.filled = append(p.filled, c.IDs(it.Raw, it.ID.Namespace)...)
 		}
 		if produce := producers[it.ID.GroupKind()]; produce != nil {
 			produce(p, it)

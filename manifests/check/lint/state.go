@@ -3,6 +3,7 @@ package lint
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"path"
 	"reflect"
 	"slices"
@@ -33,6 +34,8 @@ type state struct {
 	refs             []reference
 	bootstrapSecrets map[manifests.ID]bool
 	produced         *products
+	// generated has the definitions that a generator makes, by the names of their units. Refloat does not apply them.
+	generated map[string]*item
 	// opaque objects contain other objects that were not rendered.
 	opaque []*item
 	// confined has those of them that are known to stay in some namespaces.
@@ -48,7 +51,7 @@ var gatewayKind = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "Ga
 // newState sorts the objects, so that the result does not depend on the input order.
 func newState(in Input) *state {
 	s := &state{
-		Index: index.New(),
+		Index: index.New(), generated: map[string]*item{},
 		known: in.KnownKinds, inNamespace: map[string][]*workload{}, bootstrapSecrets: map[manifests.ID]bool{},
 		units: map[string]manifests.Unit{}, expanded: map[manifests.ID]bool{}, confined: map[*item]*manifests.Confined{},
 	}
@@ -79,6 +82,12 @@ func newState(in Input) *state {
 		s.units[u.Name] = u
 		s.expanded[u.Definition] = !u.Delegated()
 	}
+	for _, definition := range in.Definitions {
+		if id := definition.ID(); s.Get(id) == nil {
+			unit, rendered := s.units[flux.UnitName(id)]
+			s.generated[flux.UnitName(id)], s.expanded[id] = index.NewItem(definition), rendered && !unit.Delegated()
+		}
+	}
 	s.findOpaque(in.Faults)
 	s.opaque = slices.DeleteFunc(s.opaque, func(it *item) bool { return slices.Contains(in.Idle, it.ID) })
 	s.refs = s.readReferences()
@@ -100,7 +109,7 @@ func (s *state) target(id manifests.ID) *item {
 // with a chart that could not be read.
 func (s *state) findOpaque(faults []manifests.Problem) {
 	definitions := s.OfKind(index.HelmRelease, index.FluxKustomization, index.Application, index.ApplicationSet)
-	unexpanded := where(definitions, func(it *item) bool { return !s.expanded[it.ID] })
+	unexpanded := where(slices.Concat(definitions, generatedItems(s)), func(it *item) bool { return !s.expanded[it.ID] })
 	releases := where(s.Items, func(it *item) bool { return it.Facts().Release != nil })
 	s.opaque = slices.Concat(unexpanded, releases)
 	for _, f := range faults {
@@ -225,8 +234,19 @@ func (s *state) createdBy(namespace string, variable bool) []*item {
 	})
 }
 
-// definitionOf returns the object of Flux or Argo CD that deploys an object; nil if there is none, or if a generator makes it.
-func (s *state) definitionOf(it *item) *item { return s.Get(s.units[it.Origin.Unit].Definition) }
+// definitionOf returns the object of Flux or Argo CD that deploys an object; nil if there is none.
+func (s *state) definitionOf(it *item) *item {
+	return definitionOfUnit(s, it.Origin.Unit)
+}
+
+func definitionOfUnit(s *state, unit string) *item {
+	return cmp.Or(s.generated[unit], s.Get(s.units[unit].Definition))
+}
+
+// generatedItems returns the definitions that a generator makes, sorted.
+func generatedItems(s *state) []*item {
+	return slices.SortedFunc(maps.Values(s.generated), func(a, b *item) int { return a.ID.Compare(b.ID) })
+}
 
 // itemOf returns the object with a problem. One that a generator makes is not in the index.
 func (s *state) itemOf(p manifests.Problem) *item {

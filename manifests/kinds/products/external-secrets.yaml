@@ -22,12 +22,21 @@ kinds:
       - kind: Secret
         names: ["{spec.target.name}", "{metadata.name}"]
         when: "!(spec.?target.creationPolicy.orValue('') in ['Merge', 'None'])"
+    fills:
+      - kind: Secret
+        names: ["{spec.target.name}", "{metadata.name}"]
+        when: spec.?target.creationPolicy.orValue('') == 'Merge'
   - match: [ClusterExternalSecret.external-secrets.io]
     creates:
       - kind: Secret
         names: ["{spec.externalSecretSpec.target.name}", "{spec.externalSecretName}", "{metadata.name}"]
         namespaces: ["*"]
         when: "!(spec.?externalSecretSpec.target.creationPolicy.orValue('') in ['Merge', 'None'])"
+    fills:
+      - kind: Secret
+        names: ["{spec.externalSecretSpec.target.name}", "{spec.externalSecretName}", "{metadata.name}"]
+        namespaces: ["*"]
+        when: spec.?externalSecretSpec.target.creationPolicy.orValue('') == 'Merge'
   # That leaves PushSecret and ClusterPushSecret.
   - match: ["*.external-secrets.io"]
     except: ["*ExternalSecret.external-secrets.io", "*SecretStore.external-secrets.io"]
