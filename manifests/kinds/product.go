@@ -131,7 +131,7 @@ type Facts struct {
 	// Creates are the objects that the controller creates for an object.
 	Creates []Creation `json:"creates"`
 	// Fills are the Secrets and ConfigMaps to which the controller adds keys. It does not create them.
-	Fills []Creation `json:"fills"`
+	Fills []Fill `json:"fills"`
 	// CopiesContent is true if their content is in the repository, encrypted or not, so that nothing renews it.
 	CopiesContent bool `json:"copiesContent"`
 	// SecretLabels is the path of the labels of the Secret that it creates.

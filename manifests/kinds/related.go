@@ -95,6 +95,13 @@ func (c Creation) IDs(object map[string]any, namespace string) []manifests.ID {
 	return c.ids(object, namespace, false)
 }
 
+// Fill describes Secrets or ConfigMaps to which a controller adds keys.
+type Fill struct {
+	Creation
+	// Keys is the path of their names. Without it, they can be any.
+	Keys Path `json:"keys"`
+}
+
 // Need describes objects without which an object does not work. Lint reports them if they are missing.
 type Need struct {
 	Related

@@ -2,6 +2,7 @@ package entry
 
 import (
 	"bytes"
+	"fmt"
 	"io/fs"
 	"maps"
 	"path"
@@ -36,7 +37,7 @@ func (s *scanner) definition(p *part, gk schema.GroupKind, d map[string]any) {
 		p.refer(nested.String(spec, "path"))
 		s.repositories.add(nested.String(spec, "sourceRef", "name"), nested.String(spec, "path"))
 	case gk.Group == argocd.Group && strings.HasPrefix(gk.Kind, "Application"), gk.Kind == "ResourceSet":
-		p.defines = true
+		p.defines, p.specs = true, append(p.specs, fmt.Sprint(spec))
 		s.sources(p, spec)
 	}
 }

@@ -78,7 +78,7 @@ func (p *part) selects(pattern string, to *part) bool {
 	return p.directories[pattern] == nil || slices.ContainsFunc(p.directories[pattern], reads)
 }
 
-// picked returns the files beside or below kustomizations that a source of Argo CD names in directory.include. Argo CD does
+// picked returns the definitions beside or below kustomizations that a source of Argo CD names in directory.include. Argo CD does
 // not build those kustomizations, but reads single files.
 func (g graph) picked(p *part, dir string) (files []*part) {
 	for _, directory := range p.directories[dir] {
@@ -87,7 +87,8 @@ func (g graph) picked(p *part, dir string) (files []*part) {
 			continue
 		}
 		for _, to := range g.parts {
-			if to.inner && to.form == plainFile && Within(to.path, dir) && argocd.Matches(include, strings.TrimPrefix(to.path, dir+"/")) {
+			candidate := to.inner && to.defines && to.form == plainFile && Within(to.path, dir)
+			if candidate && argocd.Matches(include, strings.TrimPrefix(to.path, dir+"/")) {
 				files = append(files, to)
 			}
 		}

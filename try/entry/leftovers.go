@@ -52,13 +52,13 @@ func (g graph) leftovers(entries []*entry) (copies, loose []*entry) {
 	return copies, nil
 }
 
-// repeatedBy reports whether a file beside a root has all its definitions with their paths, and further objects.
+// repeatedBy reports whether a file beside a root has the same definitions, and further objects.
 func (e *entry) repeatedBy(other *entry) bool {
-	beside := path.Dir(other.path) == path.Dir(e.path) && stageOf(other) == stageOf(e)
-	if !e.leads || e.form != plainFile || !beside || len(other.objects) <= len(e.objects) {
+	beside := path.Dir(other.path) == path.Dir(e.path)
+	if len(e.specs) == 0 || !beside || len(other.objects) <= len(e.objects) {
 		return false
 	}
-	return sets.New(other.objects...).HasAll(e.objects...) && slices.Equal(other.deploys, e.deploys)
+	return sets.New(other.objects...).HasAll(e.objects...) && slices.Equal(other.specs, e.specs)
 }
 
 // goesWith reports whether a file is probably applied with a root: it is beside that, or in a directory such as bootstrap

@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	yaml "go.yaml.in/yaml/v3"
+	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -50,6 +51,8 @@ type part struct {
 	// defines is true if it has definitions of Flux or Argo CD. syncs has the patterns of its Kustomizations.
 	defines bool
 	syncs   []string
+	// specs has the spec of each definition of Argo CD, as text.
+	specs []string
 	// objects identify the objects in a file, except namespaces, which independent applications often repeat. runs is
 	// true if one of them is a workload.
 	objects, namespaces []string
@@ -283,8 +286,9 @@ func (s *scanner) file(name string, data []byte, inner bool) {
 // placeholder matches what users replace in a name, such as CHANGE_ME or <app>.
 var placeholder = regexp.MustCompile(`(^|-)[A-Z]+_[A-Z]|<[\w -]+>`)
 
+// hasPlaceholderName reports whether an object has a placeholder that no API server accepts. The kinds of RBAC accept any name.
 func hasPlaceholderName(d map[string]any) bool {
-	return placeholder.MatchString(nested.String(d, "metadata", "name"))
+	return kindOf(d).Group != rbacv1.GroupName && placeholder.MatchString(nested.String(d, "metadata", "name"))
 }
 
 // documents returns the documents of a file, up to the first invalid one.

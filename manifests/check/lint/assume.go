@@ -178,7 +178,10 @@ func lateProjects(c *checker) (needs []Need) {
 	for _, u := range c.in.Units {
 		project := projectOf(c, definitionOfUnit(c.state, u.Name))
 		inTime := func(unit string) bool { return !unitsUpTo(c, unit)[u.Name] }
-		if project != nil && !slices.ContainsFunc(unitsWith(c, project), inTime) {
+		if project == nil || project.ID.Name == "default" { // Argo CD creates that one
+			continue
+		}
+		if !slices.ContainsFunc(unitsWith(c, project), inTime) {
 			needs = append(needs, object(project.ID, "applied with kubectl, because Argo CD needs it to sync "+project.Origin.File))
 		}
 	}

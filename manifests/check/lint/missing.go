@@ -227,7 +227,7 @@ func missingKeys(c *checker) {
 		if r.key == "" || r.optional || target == nil || c.bootstrapSecrets[r.to] || filled(c, target) {
 			continue
 		}
-		if !slices.Contains(dataKeys(target), r.key) {
+		if !slices.Contains(dataKeys(target), r.key) && !c.produced.adds(r.to, r.key) {
 			f := finding{rule: "missing-key", subject: r.to.String() + " " + r.key, missing: r.to, by: unreadBases(c, target),
 				message: fmt.Sprintf("%s key %s of %s (%s), which has no such key", r.how, r.key, target.ID, target.Origin)}
 			if r.guessed {
@@ -258,10 +258,6 @@ func filled(c *checker, it *item) bool {
 		if text.ContainsAny(key, "secret-generator", "inject") {
 			return true
 		}
-	}
-	anywhere := manifests.ID{Kind: it.ID.Kind, Name: it.ID.Name}
-	if slices.Contains(c.produced.filled, it.ID) || slices.Contains(c.produced.filled, anywhere) {
-		return true
 	}
 	return nested.String(it.Raw, "type") == "kubernetes.io/service-account-token" || c.produced.has(it.ID)
 }

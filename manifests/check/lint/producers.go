@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/index"
@@ -20,8 +21,8 @@ import (
 // namespaces.
 type products struct {
 	made map[manifests.ID]bool
-	// filled are the objects to which they only add keys.
-	filled []manifests.ID
+	// added has the keys that they add to other objects. "*" stands for any.
+	added map[manifests.ID][]string
 	// Index has the products that other packages need, too.
 	*known.Index
 	// arguments are names of Secrets in the arguments of containers, by namespace.
@@ -43,6 +44,7 @@ func (s *state) findProducts(in Input) *products {
 	p := &products{
 		made:      map[manifests.ID]bool{},
 		Index:     known.Of(in.Objects, in.Units),
+		added:     map[manifests.ID][]string{},
 		arguments: map[string][]string{},
 		granted:   map[manifests.ID]bool{},
 	}
@@ -58,9 +60,7 @@ func (s *state) findProducts(in Input) *products {
 				p.add(it.Raw, it.ID.Namespace, c)
 			}
 		}
-		for _, c := range it.Facts().Fills {
-			p.filled = append(p.filled, c.IDs(it.Raw, it.ID.Namespace)...)
-		}
+		p.fill(it)
 		if produce := producers[it.ID.GroupKind()]; produce != nil {
 			produce(p, it)
 		}
@@ -70,6 +70,26 @@ func (s *state) findProducts(in Input) *products {
 		p.running(w)
 	}
 	return p
+}
+
+// fill records the keys that the controller of an object adds to others.
+func (p *products) fill(it *item) {
+	for _, f := range it.Facts().Fills {
+		keys := []string{"*"}
+		if f.Keys != "" {
+			keys = f.Keys.Strings(it.Raw)
+		}
+		for _, id := range f.IDs(it.Raw, it.ID.Namespace) {
+			p.added[id] = append(p.added[id], keys...)
+		}
+	}
+}
+
+// adds reports whether a controller may add a key to an object.
+func (p *products) adds(id manifests.ID, key string) bool {
+	anywhere := id
+	anywhere.Namespace = ""
+	return text.Overlap(slices.Concat(p.added[id], p.added[anywhere]), []string{key, "*"})
 }
 
 // running adds objects with fixed names that running programs create.

@@ -28,8 +28,10 @@ func projectLimits(c *checker) {
 					message: fmt.Sprintf("%s has {}, but %s does not permit %s", app.ID, project.ID, what)})
 			}
 		}
-		if project := projectOf(c, it); project != nil {
-			projectSources(c, project, it)
+	}
+	for _, app := range slices.Concat(c.OfKind(index.Application), generatedItems(c.state)) {
+		if project := projectOf(c, app); project != nil {
+			projectSources(c, project, app)
 		}
 	}
 	all.report(c)

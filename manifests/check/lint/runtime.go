@@ -79,7 +79,7 @@ func besideRelease(c *checker) {
 		} else if c.installedLater(it.ID.GroupKind()) {
 			source = c.installer(it.ID.Group)
 		}
-		if source == nil || anyInTime(c, c.in.AlsoIn[source.ID], it) {
+		if source == nil {
 			continue
 		}
 		if templatedTogether(c, it, source) {
@@ -89,7 +89,7 @@ func besideRelease(c *checker) {
 				fix:     "Move the custom resource to a later release, or make it a post-install hook."})
 		}
 		applier := c.dryRunBy(it)
-		if applier == nil {
+		if applier == nil || anyInTime(c, c.in.AlsoIn[source.ID], it) {
 			continue
 		}
 		if by := leadingTo(c, source, it.Origin.Unit); by != nil && !by.Is(index.CRD) { // both tools apply a CRD first

@@ -26,6 +26,10 @@ kinds:
       - kind: Secret
         names: ["{spec.target.name}", "{metadata.name}"]
         when: spec.?target.creationPolicy.orValue('') == 'Merge'
+        keys: spec.data.secretKey
+      - kind: Secret
+        names: ["{spec.target.name}", "{metadata.name}"]
+        when: spec.?target.creationPolicy.orValue('') == 'Merge' && (has(spec.dataFrom) || has(spec.target.template))
   - match: [ClusterExternalSecret.external-secrets.io]
     creates:
       - kind: Secret

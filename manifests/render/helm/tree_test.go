@@ -65,6 +65,10 @@ func TestMissingDependenciesAreFetched(t *testing.T) {
 		"loop":   {"Chart.yaml": app + "  - {name: app, version: 1.x, repository: 'file://.'}\n"},
 		"packed": {"Chart.yaml": app + dependency, "charts/demo-1.0.0.tgz": string(demoArchive("1.0.0"))},
 		"stale":  {"Chart.yaml": app + dependency, "charts/demo-0.9.0.tgz": string(demoArchive("0.9.0"))},
+		"twice": {
+			"Chart.yaml":            app + dependency + "  - {name: demo, alias: old, version: 0.9.0}\n",
+			"charts/demo-0.9.0.tgz": string(demoArchive("0.9.0")),
+		},
 		"parts/free": {
 			"Chart.yaml": "apiVersion: v2\nname: free\nversion: 1.5.0\n", "templates/a.yaml": configMap + "data: {version: free}\n",
 		},
@@ -79,6 +83,9 @@ func TestMissingDependenciesAreFetched(t *testing.T) {
 		if data := result.Objects[0].Object["data"].(map[string]any); data["version"] != want || len(result.Objects) != 1 {
 			t.Errorf("%s renders version %v, not %s", dir, data["version"], want)
 		}
+	}
+	if _, err := chart.FromFS(t.Context(), files, "twice", chart.TreeOptions{}); err == nil {
+		t.Error("the version of an alias stands in for another")
 	}
 	for dir, want := range map[string]string{
 		"none": "has no repository in Chart.yaml", "alias": "is an alias", "out": "leaves the repository", "loop": "nested deeper than 10", "parts": "has no Chart.yaml",

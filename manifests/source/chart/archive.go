@@ -179,14 +179,19 @@ func arrange(c *helmchart.Chart) {
 }
 
 // missing returns the dependencies in Chart.yaml that the chart does not contain. Helm, Flux and Argo CD look only at
-// the names, so they use one that is packed in another version.
+// the names, so they use one that is packed in another version. Aliases of one chart are told apart by their versions.
 func missing(c *helmchart.Chart) []*helmchart.Dependency {
 	var absent []*helmchart.Dependency
 	for _, want := range c.Metadata.Dependencies {
 		if want == nil {
 			continue
 		}
-		held := slices.ContainsFunc(c.Dependencies(), func(have *helmchart.Chart) bool { return have.Name() == want.Name })
+		repeated := slices.ContainsFunc(c.Metadata.Dependencies, func(other *helmchart.Dependency) bool {
+			return other != nil && other != want && other.Name == want.Name
+		})
+		held := slices.ContainsFunc(c.Dependencies(), func(have *helmchart.Chart) bool {
+			return have.Name() == want.Name && (!repeated || compatible(want.Version, have.Metadata.Version))
+		})
 		if !held {
 			absent = append(absent, want)
 		}

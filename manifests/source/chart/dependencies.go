@@ -3,6 +3,7 @@ package chart
 import (
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
@@ -84,11 +85,13 @@ func locked(lock *helmchart.Lock, want *helmchart.Dependency) string {
 	return version
 }
 
-// Complete returns an error that lists missing dependencies.
+// Complete returns an error that lists missing dependencies. As for Helm, one that is packed in another version is not missing.
 func (c *Chart) Complete(loaded *helmchart.Chart) error {
 	var names []string
 	for _, d := range missing(loaded) {
-		names = append(names, printable(d.Name))
+		if !slices.ContainsFunc(loaded.Dependencies(), func(have *helmchart.Chart) bool { return have.Name() == d.Name }) {
+			names = append(names, printable(d.Name))
+		}
 	}
 	if len(names) == 0 {
 		return nil
