@@ -13,7 +13,8 @@ import (
 
 var (
 	// pagesAndScripts matches documentation, and the code that prepares a cluster outside of Flux and Argo CD.
-	pagesAndScripts = regexp.MustCompile(`(?i)\.(md|sh|tf)$|(^|/)(makefile|justfile|tiltfile|taskfile\.ya?ml)$|(^|/)(ansible|playbooks)/.*\.ya?ml$`)
+	pagesAndScripts = regexp.MustCompile(`(?i)\.(md|sh|tf)$|(^|/)(makefile|justfile|tiltfile|taskfile\.ya?ml)$|` +
+		`(^|/)(ansible|playbooks)/.*\.ya?ml$`)
 	// historyOrForeign matches those that do not describe the present cluster.
 	historyOrForeign = regexp.MustCompile(`(?i)(^|/)(changelog[^/]*$|(charts|node_modules|vendor)/)`)
 	// objectName matches what is unlikely to be a mere word.
@@ -30,7 +31,9 @@ var (
 	// create matches a command that creates one of createdKinds. Only the namespace can be before the name.
 	create = regexp.MustCompile(`(?m)^[^#\n]*\bkubectl\b.* create +(?:(secret) +[a-z-]+|(configmap|cm|namespace|ns)) +` +
 		`(?:(?:-n|--namespace)[ =]\S+ +)?["']?([\w.-]+).*`)
-	createdKinds  = map[string]string{"secret": "Secret", "configmap": "ConfigMap", "cm": "ConfigMap", "namespace": "Namespace", "ns": "Namespace"}
+	createdKinds = map[string]string{
+		"secret": "Secret", "configmap": "ConfigMap", "cm": "ConfigMap", "namespace": "Namespace", "ns": "Namespace",
+	}
 	namespaceFlag = regexp.MustCompile(` (?:-n|--namespace)[ =]+["']?([^\s"'\x60]+)`)
 )
 

@@ -174,11 +174,12 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 
 // addChanges records what the drill has done without, because the repository does not define the nodes and their storage.
 func (c *Cluster) addChanges(changes []drill.Change) {
+	private := cmp.Or(c.Expanded, &gitops.Result{}).Private
 	for _, change := range changes {
 		if change.Rule == drill.StorageClassRule {
 			c.Drill.Reclassed++
 		}
-		need := lint.Need{What: "nodes with " + change.Demand}
+		need := lint.Need{What: "nodes with " + private.Scrub(change.Demand)}
 		if change.Demand != "" && !slices.Contains(c.Needs, need) {
 			c.Needs = append(c.Needs, need)
 		}

@@ -163,7 +163,8 @@ func TestFind(t *testing.T) {
 			"boot/eu.yaml": application("root", "{source: {path: web, helm: {valueFiles: [eu.yaml]}}}"), "web/a.yaml": object("a"),
 			"boot/us.yaml": application("root", "{source: {path: web}}") + "---\n" + object("b"),
 		}, ".", "[[boot/eu.yaml] [boot/us.yaml]]"},
-		"a role in capitals": {files{"a.yaml": "apiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: ALL_USERS}"}, ".", "[[.]]"},
+		"one placeholder among real objects": {files{"a.yaml": object("a") + "---\n" + object("CHANGE_ME")}, ".", "[[.]]"},
+		"a role in capitals":                 {files{"a.yaml": "apiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: ALL_USERS}"}, ".", "[[.]]"},
 		"a bootstrap directory in an archive": {appOfApps(files{
 			"holding/bootstrap/logs.yaml": application("logs", "{source: {chart: a}}"),
 		}), ".", "[[boot]]"},

@@ -263,7 +263,7 @@ func (s *scanner) file(name string, data []byte, inner bool) {
 	case len(all) > 0 && nested.String(all[0], "metadata", "uid") != "" && all[0]["status"] != nil: // it was saved from a cluster
 		s.foreign = append(s.foreign, name)
 		return
-	case !inner && (!valid && template.Match(data) || slices.ContainsFunc(all, hasPlaceholderName)):
+	case !inner && (!valid && template.Match(data) || onlyPlaceholders(all)):
 		s.unread, s.foreign = append(s.unread, Unread{File: name}), append(s.foreign, name)
 		return
 	}
@@ -286,9 +286,12 @@ func (s *scanner) file(name string, data []byte, inner bool) {
 // placeholder matches what users replace in a name, such as CHANGE_ME or <app>.
 var placeholder = regexp.MustCompile(`(^|-)[A-Z]+_[A-Z]|<[\w -]+>`)
 
-// hasPlaceholderName reports whether an object has a placeholder that no API server accepts. The kinds of RBAC accept any name.
-func hasPlaceholderName(d map[string]any) bool {
-	return kindOf(d).Group != rbacv1.GroupName && placeholder.MatchString(nested.String(d, "metadata", "name"))
+// onlyPlaceholders reports whether each object of a file has a placeholder in its name. The kinds of RBAC accept such names.
+func onlyPlaceholders(all []map[string]any) bool {
+	usable := func(d map[string]any) bool {
+		return d != nil && (kindOf(d).Group == rbacv1.GroupName || !placeholder.MatchString(nested.String(d, "metadata", "name")))
+	}
+	return len(all) > 0 && !slices.ContainsFunc(all, usable)
 }
 
 // documents returns the documents of a file, up to the first invalid one.

@@ -77,6 +77,9 @@ func assume(c *checker) (needs []Need) {
 	if slices.ContainsFunc(needs, func(n Need) bool { return n.Key && n.Object.Name != "" }) {
 		needs = text.Without(needs, someSOPSKey)
 	}
+	for i, need := range needs { // a variable can put a private value into a name
+		needs[i].What = c.private.Scrub(need.What)
+	}
 	slices.SortFunc(needs, func(a, b Need) int { return strings.Compare(strings.ToLower(a.What), strings.ToLower(b.What)) })
 	return slices.Compact(needs)
 }
