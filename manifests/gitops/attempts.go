@@ -82,6 +82,17 @@ func (last attempts) mayDeclare(unit string) bool {
 	return false
 }
 
+// definitions returns Result.Definitions.
+func (last attempts) definitions(s *state) (all []manifests.Object) {
+	for _, id := range last.ids() {
+		onPurpose := last[id].skipped != nil && last[id].skipped.OnPurpose
+		if definition, found := s.Get(id); found && !onPurpose {
+			all = append(all, definition)
+		}
+	}
+	return all
+}
+
 // makers returns Result.Makers. A definition for another cluster is not among them, because that may be this
 // cluster under a name that only the tool knows.
 func (last attempts) makers(s *state) map[manifests.ID]manifests.Maker {

@@ -63,7 +63,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, pins []sou
 		Pins:        pins,
 		Faults:      d.faults,
 		Unfinished:  unfinished,
-		Definitions: d.ownDefinitions(),
+		Definitions: d.attempt.definitions(d.state),
 		AlsoIn:      m.alsoIn,
 		Empty:       d.empty(),
 	}
@@ -339,18 +339,6 @@ func causes(faults []error) []error {
 		return wrong
 	}
 	return faults
-}
-
-// ownDefinitions returns Result.Definitions.
-func (d *driver) ownDefinitions() (all []manifests.Object) {
-	for _, id := range d.attempt.ids() {
-		a := d.attempt[id]
-		onPurpose := a.skipped != nil && a.skipped.OnPurpose
-		if definition, found := d.state.Get(id); found && !onPurpose {
-			all = append(all, definition)
-		}
-	}
-	return all
 }
 
 // empty returns Result.Empty. A FluxInstance without spec.sync only installs Flux, and is not among them.
