@@ -179,7 +179,7 @@ func (c *Cluster) addChanges(changes []drill.Change) {
 		if change.Rule == drill.StorageClassRule {
 			c.Drill.Reclassed++
 		}
-		need := lint.Need{What: "nodes with " + private.Scrub(change.Demand)}
+		need := lint.Need{What: "a machine with " + private.Scrub(change.Demand)}
 		if change.Demand != "" && !slices.Contains(c.Needs, need) {
 			c.Needs = append(c.Needs, need)
 		}

@@ -208,7 +208,7 @@ func TestDemandsForNodesAreNeeds(t *testing.T) {
 	c.Drilled(&report.Report{
 		Verification: &report.Verification{Rendered: 1, Matched: 1}, RecoveryTimeSeconds: new(1.0), Drilled: []drill.Change{gpu, gpu},
 	}, "v1.36.0", 0)
-	if len(c.Needs) != 1 || c.Needs[0].What != "nodes with example.com/gpu" {
+	if len(c.Needs) != 1 || c.Needs[0].What != "a machine with example.com/gpu" {
 		t.Errorf("needs: %v", c.Needs)
 	}
 }

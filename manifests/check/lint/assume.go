@@ -200,12 +200,11 @@ func absentProvisioners(c *checker) (needs []Need) {
 	for _, it := range slices.Concat(c.OfKind(schema.ParseGroupKind("CSIDriver.storage.k8s.io")), c.opaque) {
 		signs = append(signs, it.ID.Name)
 	}
-	for _, w := range c.workloads {
-		if nested.String(w.Pod, "serviceAccountName") == "" { // it has no right to create volumes
-			continue
-		}
-		for _, each := range containers(w) {
-			signs = append(signs, nested.String(each.raw, "image"))
+	if accounts, _ := c.Creators(manifests.NewID(index.Volume, "", "")); len(accounts) > 0 { // otherwise no program is a provisioner
+		for _, w := range c.workloads {
+			for _, each := range containers(w) {
+				signs = append(signs, nested.String(each.raw, "image"))
+			}
 		}
 	}
 	all := strings.Join(signs, " ")
