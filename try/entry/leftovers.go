@@ -31,7 +31,7 @@ func (g graph) leftovers(entries []*entry) (copies, loose []*entry) {
 		paths.Insert(p.deploys...)
 	}
 	for _, e := range entries {
-		if slices.ContainsFunc(entries, e.repeatedBy) {
+		if e.specs != nil && slices.ContainsFunc(entries, e.repeatedBy) {
 			copies = append(copies, e)
 			continue
 		}
@@ -54,11 +54,10 @@ func (g graph) leftovers(entries []*entry) (copies, loose []*entry) {
 
 // repeatedBy reports whether a file beside a root has the same definitions, and further objects.
 func (e *entry) repeatedBy(other *entry) bool {
-	beside := path.Dir(other.path) == path.Dir(e.path)
-	if len(e.specs) == 0 || !beside || len(other.objects) <= len(e.objects) {
+	if len(other.objects) <= len(e.objects) || !slices.Equal(other.specs, e.specs) {
 		return false
 	}
-	return sets.New(other.objects...).HasAll(e.objects...) && slices.Equal(other.specs, e.specs)
+	return path.Dir(other.path) == path.Dir(e.path) && sets.New(other.objects...).HasAll(e.objects...)
 }
 
 // goesWith reports whether a file is probably applied with a root: it is beside that, or in a directory such as bootstrap
