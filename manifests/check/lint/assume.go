@@ -180,10 +180,10 @@ func leftToUser(c *checker) (needs []Need) {
 func lateProjects(c *checker) (needs []Need) {
 	for _, u := range c.in.Units {
 		project := projectOf(c, definitionOfUnit(c.state, u.Name))
-		inTime := func(unit string) bool { return !unitsUpTo(c, unit)[u.Name] }
 		if project == nil || project.ID.Name == "default" { // Argo CD creates that one
 			continue
 		}
+		inTime := func(unit string) bool { return !unitsUpTo(c, unit)[u.Name] }
 		if !slices.ContainsFunc(unitsWith(c, project), inTime) {
 			needs = append(needs, object(project.ID, "applied with kubectl, because Argo CD needs it to sync "+project.Origin.File))
 		}
@@ -194,7 +194,7 @@ func lateProjects(c *checker) (needs []Need) {
 // commonWords are in the names of many provisioners, and so do not tell their product.
 var commonWords = []string{"com", "csi", "driver", "io", "k8s", "org", "provisioner", "sigs", "storage"}
 
-// absentProvisioners returns the provisioners of used StorageClasses of which the manifests show no sign.
+// absentProvisioners returns the provisioners that claims use, unless a CSIDriver, an unread part or an image has a similar name.
 func absentProvisioners(c *checker) (needs []Need) {
 	var signs []string
 	for _, it := range slices.Concat(c.OfKind(schema.ParseGroupKind("CSIDriver.storage.k8s.io")), c.opaque) {
@@ -210,7 +210,7 @@ func absentProvisioners(c *checker) (needs []Need) {
 	all := strings.Join(signs, " ")
 	for _, claim := range c.claims() {
 		class := classOf(c, claim.raw)
-		if class == nil || class.Text("provisioner") == "kubernetes.io/no-provisioner" {
+		if !hasProvisioner(class) {
 			continue
 		}
 		provisioner := class.Text("provisioner")

@@ -84,8 +84,10 @@ func newState(in Input) *state {
 	}
 	for _, definition := range in.Definitions {
 		if id := definition.ID(); s.Get(id) == nil {
-			unit, rendered := s.units[flux.UnitName(id)]
-			s.generated[flux.UnitName(id)], s.expanded[id] = index.NewItem(definition), rendered && !unit.Delegated()
+			name := flux.UnitName(id)
+			unit, rendered := s.units[name]
+			s.generated[name] = index.NewItem(definition)
+			s.expanded[id] = rendered && !unit.Delegated()
 		}
 	}
 	s.findOpaque(in.Faults)
@@ -239,6 +241,7 @@ func (s *state) definitionOf(it *item) *item {
 	return definitionOfUnit(s, it.Origin.Unit)
 }
 
+// definitionOfUnit prefers a generated definition, because Unit.Definition names its generator.
 func definitionOfUnit(s *state, unit string) *item {
 	return cmp.Or(s.generated[unit], s.Get(s.units[unit].Definition))
 }

@@ -39,9 +39,14 @@ func volumes(c *checker) {
 	}
 }
 
+// hasProvisioner reports whether a program creates the volumes of a StorageClass. The class may be nil.
+func hasProvisioner(class *item) bool {
+	return class != nil && class.Text("provisioner") != "kubernetes.io/no-provisioner"
+}
+
 func volumeOf(c *checker, it *item, claim map[string]any, name string) {
 	class := classOf(c, claim)
-	provisions := class != nil && class.Text("provisioner") != "kubernetes.io/no-provisioner"
+	provisions := hasProvisioner(class)
 	switch volume := nested.String(claim, "spec", "volumeName"); {
 	case slices.ContainsFunc(c.OfKind(index.Volume), func(pv *item) bool { return fits(pv, claim, it.ID.Namespace, name) }):
 	case volume != "":
