@@ -48,6 +48,52 @@ func TestCheckWarnsOfIgnoredErrors(t *testing.T) {
 	}
 }
 
+// Without the CRDs of Argo CD, an ApplicationSet is read but not applied. It hides nothing in either case.
+func TestCheckLintsGeneratedApplications(t *testing.T) {
+	const set = `apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: all, namespace: default}
+spec:
+  generators: [{list: {elements: [{name: shop}]}}]
+  template:
+    metadata: {name: "{{name}}"}
+    spec:
+      project: default
+      destination: {server: "https://kubernetes.default.svc", namespace: shop}
+      syncPolicy: {automated: {}, syncOptions: [CreateNamespace=true]}
+      source: {repoURL: %q, path: shop}
+`
+	const crd = `---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: %[2]s.argoproj.io}
+spec:
+  group: argoproj.io
+  names: {kind: %[1]s, plural: %[2]s}
+  scope: Namespaced
+  versions: [{name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+`
+	both := fmt.Sprintf(crd, "Application", "applications") + fmt.Sprintf(crd, "ApplicationSet", "applicationsets")
+	for name, c := range map[string]struct{ crds, repository, blocker string }{
+		"applied":   {both, "fleet.git", "missing-secret"},
+		"only read": {"", "fleet.git", "missing-secret"},
+		"not read":  {both, "gone.git", "cannot be fetched"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := linting(t, map[string]string{})
+			w.repo.Commit(map[string]string{
+				"state/set.yaml":     fmt.Sprintf(set, w.git.URL(c.repository)) + c.crds,
+				"shop/settings.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n",
+				"state/pod.yaml": "apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: shop}\n" +
+					"spec: {containers: [{name: main, image: web, envFrom: [{secretRef: {name: login}}]}]}\n",
+			})
+			if blockers := w.checked("plan").Blocking(); len(blockers) != 1 || !strings.Contains(blockers[0].Message, c.blocker) {
+				t.Errorf("the blockers are %v, want only one with %q", blockers, c.blocker)
+			}
+		})
+	}
+}
+
 // The scripted cluster starts the pod that lint takes for broken.
 func TestVerifiedRebuildDisprovesAnError(t *testing.T) {
 	w := linting(t, map[string]string{})

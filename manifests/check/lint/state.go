@@ -34,7 +34,8 @@ type state struct {
 	refs             []reference
 	bootstrapSecrets map[manifests.ID]bool
 	produced         *products
-	// generated has the definitions that a generator makes, by the names of their units. Refloat does not apply them.
+	// generated has the definitions that Refloat reads but does not apply, by the names of their units. A generator makes
+	// them, or the cluster lacks their tool.
 	generated map[string]*item
 	// opaque objects contain other objects that were not rendered.
 	opaque []*item
@@ -85,9 +86,10 @@ func newState(in Input) *state {
 	for _, definition := range in.Definitions {
 		if id := definition.ID(); s.Get(id) == nil {
 			name := flux.UnitName(id)
-			unit, rendered := s.units[name]
 			s.generated[name] = index.NewItem(definition)
-			s.expanded[id] = rendered && !unit.Delegated()
+			if unit, rendered := s.units[name]; rendered { // the units of a generator have other names
+				s.expanded[id] = !unit.Delegated()
+			}
 		}
 	}
 	s.findOpaque(in.Faults)
