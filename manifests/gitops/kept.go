@@ -16,21 +16,24 @@ type Packed struct {
 	// result has no objects.
 	result  Result
 	objects *packed.List
-	// generated is where Result.Generated begins in objects.
-	generated int
+	// generated and definitions are where these lists of the Result begin in objects.
+	generated, definitions int
 }
 
 // Pack returns a packed copy of the result.
 func (r *Result) Pack(pool *packed.Pool) *Packed {
-	p := &Packed{result: *r, objects: pool.Pack(slices.Concat(r.Objects, r.Generated)), generated: len(r.Objects)}
-	p.result.Objects, p.result.Generated = nil, nil
+	p := &Packed{result: *r, generated: len(r.Objects), definitions: len(r.Objects) + len(r.Generated)}
+	p.objects = pool.Pack(slices.Concat(r.Objects, r.Generated, r.Definitions))
+	p.result.Objects, p.result.Generated, p.result.Definitions = nil, nil, nil
 	return p
 }
 
 // Unpack returns the result. Other results share its objects, so they must not be changed.
 func (p *Packed) Unpack() *Result {
 	r, objects := p.result, p.objects.Objects()
-	r.Objects, r.Generated = objects[:p.generated:p.generated], objects[p.generated:]
+	r.Objects = slices.Clip(objects[:p.generated])
+	r.Generated = slices.Clip(objects[p.generated:p.definitions])
+	r.Definitions = objects[p.definitions:]
 	return &r
 }
 
@@ -60,7 +63,7 @@ func Keep(r *Result, pool *packed.Pool) *Kept {
 func (k *Kept) Count(tally *packed.Tally, added bool) int {
 	const perItem = 1 << 10
 	r := &k.result
-	items := 1 + len(r.Units) + len(r.Warnings) + len(r.asked)
+	items := 1 + len(r.Units) + len(r.Warnings) + len(r.AlsoIn) + len(r.asked)
 	releases := 0
 	for _, h := range r.Handovers {
 		releases += h.Release.Size()
