@@ -187,7 +187,7 @@ type Result struct {
 	Skipped manifests.Problems
 	// Makers are the definitions that were expanded completely, and those that the commit suspends.
 	Makers map[manifests.ID]manifests.Maker
-	// Definitions are those for this cluster, also if their objects are unknown. Objects lacks the ones that a generator makes.
+	// Definitions are those for this cluster, also if their objects are unknown. Objects lacks those that Refloat does not apply.
 	Definitions []manifests.Object
 	// AlsoIn has the further units that render an object, besides the one in its origin.
 	AlsoIn map[manifests.ID][]string

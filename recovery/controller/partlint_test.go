@@ -54,7 +54,7 @@ func TestCheckLintsGeneratedApplications(t *testing.T) {
 kind: ApplicationSet
 metadata: {name: all, namespace: default}
 spec:
-  generators: [{list: {elements: [{name: shop}]}}]
+  generators: [{list: {elements: [%s]}}]
   template:
     metadata: {name: "{{name}}"}
     spec:
@@ -74,17 +74,18 @@ spec:
   versions: [{name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
 `
 	both := fmt.Sprintf(crd, "Application", "applications") + fmt.Sprintf(crd, "ApplicationSet", "applicationsets")
-	for name, c := range map[string]struct{ crds, repository, blocker string }{
-		"applied":   {both, "fleet.git", "missing-secret"},
-		"only read": {"", "fleet.git", "missing-secret"},
-		"not read":  {both, "gone.git", "cannot be fetched"},
+	for name, c := range map[string]struct{ crds, elements, repository, blocker string }{
+		"applied":           {both, "{name: shop}", "fleet.git", "missing-secret"},
+		"only read":         {"", "{name: shop}", "fleet.git", "missing-secret"},
+		"generates nothing": {"", "", "fleet.git", "missing-secret"},
+		"not read":          {both, "{name: shop}", "gone.git", "cannot be fetched"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := linting(t, map[string]string{})
 			w.repo.Commit(map[string]string{
-				"state/set.yaml":     fmt.Sprintf(set, w.git.URL(c.repository)) + c.crds,
+				"state/set.yaml":     fmt.Sprintf(set, c.elements, w.git.URL(c.repository)) + c.crds,
 				"shop/settings.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n",
-				"state/pod.yaml": "apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: shop}\n" +
+				"state/pod.yaml": "apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: default}\n" +
 					"spec: {containers: [{name: main, image: web, envFrom: [{secretRef: {name: login}}]}]}\n",
 			})
 			if blockers := w.checked("plan").Blocking(); len(blockers) != 1 || !strings.Contains(blockers[0].Message, c.blocker) {

@@ -46,9 +46,10 @@ type Input struct {
 	Invalid []manifests.Problem
 	// Stripped is as in gitops.Result.
 	Stripped bool
-	// AlsoIn and Definitions are as in gitops.Result.
+	// AlsoIn, Definitions and Makers are as in gitops.Result.
 	AlsoIn      map[manifests.ID][]string
 	Definitions []manifests.Object
+	Makers      map[manifests.ID]manifests.Maker
 	// Empty are definitions that were expanded to no object.
 	Empty []manifests.Object
 	// Ignore is as in Report.Ignore.

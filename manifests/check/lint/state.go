@@ -79,6 +79,9 @@ func newState(in Input) *state {
 	for _, secret := range in.BootstrapSecrets {
 		s.bootstrapSecrets[secret] = true
 	}
+	for id, maker := range in.Makers { // a generator can have no unit
+		s.expanded[id] = maker == manifests.Expanded
+	}
 	for _, u := range in.Units {
 		s.units[u.Name] = u
 		s.expanded[u.Definition] = !u.Delegated()
@@ -248,7 +251,7 @@ func definitionOfUnit(s *state, unit string) *item {
 	return cmp.Or(s.generated[unit], s.Get(s.units[unit].Definition))
 }
 
-// generatedItems returns the definitions that a generator makes, sorted.
+// generatedItems returns the values of state.generated, sorted.
 func generatedItems(s *state) []*item {
 	return slices.SortedFunc(maps.Values(s.generated), func(a, b *item) int { return a.ID.Compare(b.ID) })
 }
