@@ -200,8 +200,9 @@ func absentProvisioners(c *checker) (needs []Need) {
 	for _, it := range slices.Concat(c.OfKind(schema.ParseGroupKind("CSIDriver.storage.k8s.io")), c.opaque) {
 		signs = append(signs, it.ID.Name)
 	}
-	if accounts, _ := c.Creators(manifests.NewID(index.Volume, "", "")); len(accounts) > 0 { // otherwise no program is a provisioner
-		for _, w := range c.workloads {
+	named, broad := c.Creators(manifests.NewID(index.Volume, "", ""))
+	for _, w := range c.workloads {
+		if named[w.Account()] || broad[w.Account()] { // otherwise it is no provisioner
 			for _, each := range containers(w) {
 				signs = append(signs, nested.String(each.raw, "image"))
 			}

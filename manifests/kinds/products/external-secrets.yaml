@@ -29,7 +29,9 @@ kinds:
         keys: spec.data.secretKey
       - kind: Secret
         names: ["{spec.target.name}", "{metadata.name}"]
-        when: spec.?target.creationPolicy.orValue('') == 'Merge' && (has(spec.dataFrom) || has(spec.target.template))
+        when: >-
+          spec.?target.creationPolicy.orValue('') == 'Merge' &&
+          (has(spec.dataFrom) || has(spec.target.?template.data) || has(spec.target.?template.templateFrom))
   - match: [ClusterExternalSecret.external-secrets.io]
     creates:
       - kind: Secret
