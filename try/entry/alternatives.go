@@ -85,10 +85,13 @@ func (s *scanner) withEnvironments(entries []*entry) (all []*entry) {
 // environmentDirs. For those with a common object or base, it is the first name in the path that the nearest rival lacks.
 func label(entries []*entry) {
 	own := map[*entry]string{}
-	for _, rivals := range owners(entries) {
+	for id, rivals := range owners(entries) {
 		rivals = slices.Compact(rivals)
 		for i, e := range rivals { // they are sorted by path, so a neighbor is the nearest
 			for _, other := range rivals[max(i-1, 0):min(i+2, len(rivals))] {
+				if strings.HasPrefix(id, "Application") && e.sameRoot(other) { // only their other objects can conflict
+					continue
+				}
 				// Two files in one directory are an error, which the rendering reports. Two roots there are not.
 				name := divergence(e.path, other.path)
 				if other.part != e.part && (e.form != plainFile || e.leads || name != e.path) && len(name) > len(own[e]) {

@@ -165,6 +165,14 @@ func TestFind(t *testing.T) {
 		}, ".", "[[boot/eu.yaml] [boot/us.yaml]]"},
 		"one placeholder among real objects": {files{"a.yaml": object("a") + "---\n" + object("CHANGE_ME")}, ".", "[[.]]"},
 		"a role in capitals":                 {files{"a.yaml": "apiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: ALL_USERS}"}, ".", "[[.]]"},
+		"a root that another file repeats, without its namespace": {files{
+			"boot/old.yaml": application("root", "{source: {path: web}}") + "---\n{apiVersion: v1, kind: Namespace, metadata: {name: web}}",
+			"boot/all.yaml": application("root", "{source: {path: web}}") + "---\n" + object("b"), "web/a.yaml": object("a"),
+		}, ".", "[[boot]]"},
+		"the same root with different settings": {files{
+			"boot/east.yaml": application("root", "{source: {path: web}}") + "---\n" + object("b"), "web/a.yaml": object("a"),
+			"boot/west.yaml": application("root", "{source: {path: web}}") + "---\n" + object("b") + "data: {zone: west}",
+		}, ".", "[[boot/east.yaml] [boot/west.yaml]]"},
 		"a bootstrap directory in an archive": {appOfApps(files{
 			"holding/bootstrap/logs.yaml": application("logs", "{source: {chart: a}}"),
 		}), ".", "[[boot]]"},

@@ -54,10 +54,16 @@ func (g graph) leftovers(entries []*entry) (copies, loose []*entry) {
 
 // repeatedBy reports whether a file beside a root has the same definitions, and further objects.
 func (e *entry) repeatedBy(other *entry) bool {
-	if len(other.objects) <= len(e.objects) || !slices.Equal(other.specs, e.specs) {
+	if len(other.objects) <= len(e.objects) || !e.sameRoot(other) {
 		return false
 	}
-	return path.Dir(other.path) == path.Dir(e.path) && sets.New(other.objects...).HasAll(e.objects...)
+	has := sets.New(other.objects...).Insert(other.namespaces...)
+	return has.HasAll(e.objects...) && has.HasAll(e.namespaces...)
+}
+
+// sameRoot reports whether two files in one directory have the same definitions of Argo CD.
+func (e *entry) sameRoot(other *entry) bool {
+	return e.specs != nil && slices.Equal(other.specs, e.specs) && path.Dir(other.path) == path.Dir(e.path)
 }
 
 // goesWith reports whether a file is probably applied with a root: it is beside that, or in a directory such as bootstrap
