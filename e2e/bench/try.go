@@ -28,7 +28,8 @@ func benchTry(ctx context.Context, out io.Writer, s settings) (err error) {
 		return err
 	}
 	var seconds, peaks [2][]float64
-	for n := range 2 * (s.rounds + 1) {
+	rounds := 3 * s.rounds // on a shared machine, the CPU time of the same call can double within minutes
+	for n := range 2 * (rounds + 1) {
 		try := exec.CommandContext(ctx, compared[n%2].refloat, "try", repository, "--offline", "--report-dir", filepath.Join(work, "reports"))
 		try.Env = append(os.Environ(), "GOGC=") // make sets it for the compiler
 		u, output, err := measure(try)
