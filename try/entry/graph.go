@@ -1,6 +1,7 @@
 package entry
 
 import (
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -206,8 +207,9 @@ func (g graph) entries() (entries []*entry) {
 		}
 		return n
 	}
+	reachedByOther := map[*part]bool{}
 	for _, p := range slices.SortedStableFunc(slices.Values(g.parts), func(a, b *part) int { return rank(a) - rank(b) }) {
-		if p.inner || slices.ContainsFunc(entries, func(e *entry) bool { return e.reaches[p] }) {
+		if p.inner || reachedByOther[p] {
 			continue
 		}
 		e := &entry{part: p, reaches: closure(g.next, p), root: g.defines(p)}
@@ -215,8 +217,11 @@ func (g graph) entries() (entries []*entry) {
 			continue
 		}
 		e.leads = len(e.reaches) > len(closure(g.includes, p))
-		entries = append(slices.DeleteFunc(entries, func(old *entry) bool { return e.reaches[old.part] }), e)
+		entries = append(entries, e)
+		maps.Copy(reachedByOther, e.reaches)
+		delete(reachedByOther, p)
 	}
+	entries = slices.DeleteFunc(entries, func(e *entry) bool { return reachedByOther[e.part] })
 	slices.SortFunc(entries, func(a, b *entry) int { return strings.Compare(a.path, b.path) })
 	return entries
 }
