@@ -44,7 +44,7 @@ func (e *engine) lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now tim
 	in.Settings = LintSettings(template.Settings(rendered.Cluster))
 	if rendered.expanded != nil {
 		in.Private = rendered.expanded.Private
-		in.AlsoIn, in.Definitions, in.Makers = rendered.expanded.AlsoIn, rendered.expanded.Definitions, rendered.Makers
+		in.AlsoIn, in.Definitions = rendered.expanded.AlsoIn, rendered.expanded.Definitions
 		skipped, _ := lint.Pitfalls(rendered.expanded.Warnings, false) // they may have what the others miss
 		in.Faults = slices.DeleteFunc(skipped, func(f manifests.Problem) bool { return f.Rule != manifests.NotChecked })
 	}

@@ -194,7 +194,7 @@ func (r *Result) input(ctx context.Context, snapshot *git.Snapshot, paths []stri
 		Private:       rendered.Private,
 	}
 	in.Given, in.Empty = o.BootstrapSecrets, rendered.Empty
-	in.AlsoIn, in.Definitions, in.Makers = rendered.AlsoIn, rendered.Definitions, rendered.Makers
+	in.AlsoIn, in.Definitions = rendered.AlsoIn, rendered.Definitions
 	for _, s := range rendered.Skipped {
 		if s.Unchecked() {
 			in.Unread = append(in.Unread, s)

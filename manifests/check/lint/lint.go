@@ -46,10 +46,9 @@ type Input struct {
 	Invalid []manifests.Problem
 	// Stripped is as in gitops.Result.
 	Stripped bool
-	// AlsoIn, Definitions and Makers are as in gitops.Result.
+	// AlsoIn and Definitions are as in gitops.Result.
 	AlsoIn      map[manifests.ID][]string
 	Definitions []manifests.Object
-	Makers      map[manifests.ID]manifests.Maker
 	// Empty are definitions that were expanded to no object.
 	Empty []manifests.Object
 	// Ignore is as in Report.Ignore.

@@ -79,9 +79,6 @@ func newState(in Input) *state {
 	for _, secret := range in.BootstrapSecrets {
 		s.bootstrapSecrets[secret] = true
 	}
-	for id, maker := range in.Makers { // a generator can have no unit
-		s.expanded[id] = maker == manifests.Expanded
-	}
 	for _, u := range in.Units {
 		s.units[u.Name] = u
 		s.expanded[u.Definition] = !u.Delegated()
@@ -116,7 +113,7 @@ func (s *state) target(id manifests.ID) *item {
 // with a chart that could not be read.
 func (s *state) findOpaque(faults []manifests.Problem) {
 	definitions := s.OfKind(index.HelmRelease, index.FluxKustomization, index.Application, index.ApplicationSet)
-	unexpanded := where(slices.Concat(definitions, generatedItems(s)), func(it *item) bool { return !s.expanded[it.ID] })
+	unexpanded := where(slices.Concat(definitions, generatedItems(s)), func(it *item) bool { return !s.expanded[it.ID] && !switchedOff(it) })
 	releases := where(s.Items, func(it *item) bool { return it.Facts().Release != nil })
 	s.opaque = slices.Concat(unexpanded, releases)
 	for _, f := range faults {

@@ -56,7 +56,7 @@ func emptyDefinitions(c *checker) {
 		switch {
 		case isRoot && !hasFullRoot && !nested.Bool(it.Spec, "syncPolicy", "automated", "allowEmpty"):
 			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})
-		case it.Is(index.ApplicationSet) && !slices.ContainsFunc(nested.Maps(it.Spec, "generators"), mayGenerate): // it is switched off
+		case switchedOff(it):
 		case it.Is(index.ApplicationSet):
 			c.report(it, finding{rule: manifests.NotChecked, subject: "no Application", message: "{} generates no Application",
 				fix: "Check its generators. If one selects clusters, pass their Secrets with --bootstrap-file."})
@@ -69,8 +69,16 @@ func emptyDefinitions(c *checker) {
 	}
 }
 
-// mayGenerate reports whether a generator has no list that is written as empty.
+// switchedOff reports whether an object is an ApplicationSet that generates nothing on any cluster.
+func switchedOff(it *item) bool {
+	return it.Is(index.ApplicationSet) && !slices.ContainsFunc(nested.Maps(it.Spec, "generators"), mayGenerate)
+}
+
+// mayGenerate reports whether a generator has no list that is written as empty. In a merge, such a list may only lack overrides.
 func mayGenerate(generator map[string]any) bool {
+	if generator["merge"] != nil {
+		return true
+	}
 	for _, each := range nested.AllMaps(generator) {
 		list := nested.Map(each, "list")
 		if elements, written := list["elements"].([]any); written && len(elements) == 0 && list["elementsYaml"] == nil {
