@@ -55,7 +55,7 @@ func TestTryInterruptedInADownload(t *testing.T) {
 	out := interruptedTry(ctx, t, nil, dir)
 	for _, want := range []string{
 		"error missing-namespace", "probably, but its drill was interrupted", "not reached before the interrupt",
-		"paths  clusters/d\n", "unknown, because its check was interrupted",
+		"clusters/c/all.yaml:3: warning not-checked", "paths  clusters/d\n", "unknown, because its check was interrupted",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("want %q in:\n%s", want, out)

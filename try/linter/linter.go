@@ -246,7 +246,8 @@ func OpaqueSecrets(secrets []gitops.BootstrapSecret) []manifests.ID {
 func unvalidated(ctx context.Context, err error) manifests.Problem {
 	fix := "Install " + helper.Name + " beside refloat."
 	if ctx.Err() != nil {
-		err, fix = fmt.Errorf("it %w", manifests.Interrupted), ""
+		// With the obstacle wrapped, this finding would absorb those about sources, and hide their names.
+		err, fix = fmt.Errorf("it %s", manifests.Interrupted), "Run the command again."
 	}
 	p := manifests.ProblemAt(manifests.NotChecked, manifests.Origin{}, fmt.Errorf("the API server's validation is missing: %w", err))
 	p.Fix = fix
