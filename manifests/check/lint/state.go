@@ -113,7 +113,8 @@ func (s *state) target(id manifests.ID) *item {
 // with a chart that could not be read.
 func (s *state) findOpaque(faults []manifests.Problem) {
 	definitions := s.OfKind(index.HelmRelease, index.FluxKustomization, index.Application, index.ApplicationSet)
-	unexpanded := where(slices.Concat(definitions, generatedItems(s)), func(it *item) bool { return !s.expanded[it.ID] && !switchedOff(it) })
+	definitions = slices.Concat(definitions, generatedItems(s))
+	unexpanded := where(definitions, func(it *item) bool { return !s.expanded[it.ID] && !switchedOff(it) })
 	releases := where(s.Items, func(it *item) bool { return it.Facts().Release != nil })
 	s.opaque = slices.Concat(unexpanded, releases)
 	for _, f := range faults {

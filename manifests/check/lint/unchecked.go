@@ -56,7 +56,7 @@ func emptyDefinitions(c *checker) {
 		switch {
 		case isRoot && !hasFullRoot && !nested.Bool(it.Spec, "syncPolicy", "automated", "allowEmpty"):
 			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})
-		case switchedOff(it):
+		case switchedOff(it): // it is empty on purpose
 		case it.Is(index.ApplicationSet):
 			c.report(it, finding{rule: manifests.NotChecked, subject: "no Application", message: "{} generates no Application",
 				fix: "Check its generators. If one selects clusters, pass their Secrets with --bootstrap-file."})
