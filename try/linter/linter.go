@@ -247,7 +247,7 @@ func unvalidated(ctx context.Context, err error) manifests.Problem {
 	fix := "Install " + helper.Name + " beside refloat."
 	if ctx.Err() != nil {
 		// With the obstacle wrapped, this finding would absorb those about sources, and hide their names.
-		err, fix = fmt.Errorf("it %s", manifests.Interrupted), "Run the command again."
+		err, fix = errors.New("it "+string(manifests.Interrupted)), "Run the command again."
 	}
 	p := manifests.ProblemAt(manifests.NotChecked, manifests.Origin{}, fmt.Errorf("the API server's validation is missing: %w", err))
 	p.Fix = fix
