@@ -31,7 +31,7 @@ func (g graph) leftovers(entries []*entry) (copies, loose []*entry) {
 		paths.Insert(p.deploys...)
 	}
 	for _, e := range entries {
-		if e.specs != nil && slices.ContainsFunc(entries, e.repeatedBy) {
+		if e.specs != nil && slices.ContainsFunc(entries, e.repeatedBy) { // the first test spares most files the search
 			copies = append(copies, e)
 			continue
 		}

@@ -170,7 +170,7 @@ func madeNamespaces(c *checker) map[string]bool {
 	for secret := range c.bootstrapSecrets {
 		made[secret.Namespace] = true
 	}
-	for _, it := range slices.Concat(c.OfKind(index.Application), generatedItems(c.state)) {
+	for _, it := range slices.Concat(c.OfKind(index.Application), unappliedItems(c.state)) {
 		if contains(nested.Strings(it.Spec, "syncPolicy", "syncOptions"), "CreateNamespace=true") {
 			made[nested.String(it.Spec, "destination", "namespace")] = true
 		}

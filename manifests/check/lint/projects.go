@@ -29,7 +29,7 @@ func projectLimits(c *checker) {
 			}
 		}
 	}
-	for _, app := range slices.Concat(c.OfKind(index.Application), generatedItems(c.state)) {
+	for _, app := range slices.Concat(c.OfKind(index.Application), unappliedItems(c.state)) {
 		if project := projectOf(c, app); project != nil {
 			projectSources(c, project, app)
 		}

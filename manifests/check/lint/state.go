@@ -34,9 +34,9 @@ type state struct {
 	refs             []reference
 	bootstrapSecrets map[manifests.ID]bool
 	produced         *products
-	// generated has the definitions that Refloat reads but does not apply, by the names of their units. A generator makes
+	// unapplied has the definitions that Refloat reads but does not apply, by the names of their units. A generator makes
 	// them, or the cluster lacks their tool.
-	generated map[string]*item
+	unapplied map[string]*item
 	// opaque objects contain other objects that were not rendered.
 	opaque []*item
 	// confined has those of them that are known to stay in some namespaces.
@@ -52,7 +52,7 @@ var gatewayKind = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "Ga
 // newState sorts the objects, so that the result does not depend on the input order.
 func newState(in Input) *state {
 	s := &state{
-		Index: index.New(), generated: map[string]*item{},
+		Index: index.New(), unapplied: map[string]*item{},
 		known: in.KnownKinds, inNamespace: map[string][]*workload{}, bootstrapSecrets: map[manifests.ID]bool{},
 		units: map[string]manifests.Unit{}, expanded: map[manifests.ID]bool{}, confined: map[*item]*manifests.Confined{},
 	}
@@ -86,8 +86,8 @@ func newState(in Input) *state {
 	for _, definition := range in.Definitions {
 		if id := definition.ID(); s.Get(id) == nil {
 			name := flux.UnitName(id)
-			s.generated[name] = index.NewItem(definition)
-			if unit, rendered := s.units[name]; rendered { // the units of a generator have other names
+			s.unapplied[name] = index.NewItem(definition)
+			if unit, rendered := s.units[name]; rendered { // an ApplicationSet has no unit of its own name
 				s.expanded[id] = !unit.Delegated()
 			}
 		}
@@ -113,7 +113,7 @@ func (s *state) target(id manifests.ID) *item {
 // with a chart that could not be read.
 func (s *state) findOpaque(faults []manifests.Problem) {
 	definitions := s.OfKind(index.HelmRelease, index.FluxKustomization, index.Application, index.ApplicationSet)
-	definitions = slices.Concat(definitions, generatedItems(s))
+	definitions = slices.Concat(definitions, unappliedItems(s))
 	unexpanded := where(definitions, func(it *item) bool { return !s.expanded[it.ID] && !switchedOff(it) })
 	releases := where(s.Items, func(it *item) bool { return it.Facts().Release != nil })
 	s.opaque = slices.Concat(unexpanded, releases)
@@ -246,12 +246,12 @@ func (s *state) definitionOf(it *item) *item {
 
 // definitionOfUnit prefers a generated definition, because Unit.Definition names its generator.
 func definitionOfUnit(s *state, unit string) *item {
-	return cmp.Or(s.generated[unit], s.Get(s.units[unit].Definition))
+	return cmp.Or(s.unapplied[unit], s.Get(s.units[unit].Definition))
 }
 
-// generatedItems returns the values of state.generated, sorted.
-func generatedItems(s *state) []*item {
-	return slices.SortedFunc(maps.Values(s.generated), func(a, b *item) int { return a.ID.Compare(b.ID) })
+// unappliedItems returns the values of state.unapplied, sorted.
+func unappliedItems(s *state) []*item {
+	return slices.SortedFunc(maps.Values(s.unapplied), func(a, b *item) int { return a.ID.Compare(b.ID) })
 }
 
 // itemOf returns the object with a problem. One that a generator makes is not in the index.
