@@ -1,5 +1,5 @@
 name: Cluster API
-ran: 1.14.2
+ran: 1.14.4
 source: github.com/kubernetes-sigs/cluster-api
 controllers:
   - images: [cluster-api-*controller*, capi-*]

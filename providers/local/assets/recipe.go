@@ -74,7 +74,7 @@ var etcdRecipe = recipe{
 	image: "etcd:3.6.8-0", inImage: "usr/local/bin/etcd",
 }
 
-const clusterAPIVersion = "v1.14.2"
+const clusterAPIVersion = "v1.14.4"
 
 // provider returns the recipe of a provider of the Cluster API project.
 func provider(name Name, module, dir string, edits ...edit) recipe {

@@ -1,4 +1,4 @@
-# Copied by a generator from sigs.k8s.io/cluster-api v1.14.2 (Apache-2.0), without descriptions. Do not edit.
+# Copied by a generator from sigs.k8s.io/cluster-api v1.14.4 (Apache-2.0), without descriptions. Do not edit.
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
