@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -78,7 +79,9 @@ spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, n
 	if bad := result.Clusters[0]; bad.Verdict != "no" || len(bad.Findings) != 1 || bad.Findings[0].Rule != "drill-failed" || !strings.Contains(bad.Findings[0].Message, "already allocated") {
 		t.Errorf("the cluster with one address twice: %+v\n%s", bad, &stderr)
 	}
-	if good := result.Clusters[1]; good.Verdict != "yes" || len(good.Gaps) != 1 || good.Drill.Matched < 12 {
+	// The drill passes without the resource whose CRD can only come from the chart, so it cannot prove a yes.
+	gaps := []string{"nothing that was read has the CRDs of example.com", "1 chart could not be checked"}
+	if good := result.Clusters[1]; good.Verdict != "unknown" || !slices.Equal(good.Gaps, gaps) || good.Drill.Matched < 12 {
 		t.Errorf("the cluster with the example: %+v\n%s", good, &stderr)
 	}
 	if _, err := os.Stat(filepath.Join(reports, "drill-good.html")); err != nil {
