@@ -137,9 +137,20 @@ func servePipes(handler http.Handler) endpoint {
 		config: rest.Config{Host: "http://" + closedPort},
 		connect: func() (net.Conn, error) {
 			clientEnd, serverEnd := net.Pipe()
-			go func() { _ = http.Serve(&oneConnection{conn: serverEnd}, handler) }()
+			go func() { _ = http.Serve(&oneConnection{conn: serverEnd}, closeAfterWatch(handler)) }()
 			return clientEnd, nil
 		},
+	}
+}
+
+// closeAfterWatch keeps a client from reusing the connection of a watch. In Go 1.27, net/http drains a response
+// before it reuses the connection. That can wait for a mutex, and the clock of synctest then stands still forever.
+func closeAfterWatch(handler http.Handler) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Query().Has("watch") {
+			w.Header().Set("Connection", "close")
+		}
+		handler.ServeHTTP(w, r)
 	}
 }
 
